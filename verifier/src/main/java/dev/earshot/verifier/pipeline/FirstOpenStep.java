@@ -47,43 +47,47 @@ final class FirstOpenStep {
                 each -> each.isFoundation() && authored.has(each.claim()) && !goals.contains(each.claim());
         Predicate<ProofObligation> isWanted = infers ? isOfInvariant : ProofObligation::restsOnInvariants;
         String otherwise = infers ? ", or wait for inference" : "";
-        Optional<ProofObligation> refuted = prover.firstRefuted(isOfInvariant).or(() -> prover.firstRefuted(isWanted));
-        if (refuted.isPresent()) {
-            Optional<ComposedObligation> composed = prover.composed(refuted.get());
-            int first = composed.map(it -> it.phase().round(0).index())
-                    .orElse(refuted.get().round());
-            show(prover, refuted.get(), composed, "if no run reaches the first state, " + excluding(first) + otherwise);
-        } else {
-            prover.firstResistingPhase(isWanted)
-                    .ifPresent(open -> show(
-                            prover,
-                            open,
-                            Optional.empty(),
-                            "the earlier rounds of the phase may exclude the first state, but no short proof shows that; "
-                                    + excluding(open.round()) + unstated(open) + otherwise));
+        // the real code may throw on the way to a counterexample, which then has no step
+        Set<ProofObligation> tried = new HashSet<>();
+        while (!isShown) {
+            Optional<ProofObligation> refuted = prover.firstRefuted(isOfInvariant.and(it -> !tried.contains(it)))
+                    .or(() -> prover.firstRefuted(isWanted.and(it -> !tried.contains(it))));
+            if (refuted.isEmpty()) {
+                break;
+            }
+            tried.add(refuted.get());
+            show(
+                    prover,
+                    refuted.get(),
+                    prover.composed(refuted.get()),
+                    "if no run reaches the first state,",
+                    otherwise);
         }
-    }
-
-    /** An invariant that is stated only for the end of a phase mostly holds between its rounds too. */
-    private String unstated(ProofObligation open) {
-        boolean isUnstated = context.system.claims().stream()
-                .anyMatch(it -> it.isInvariant()
-                        && it.name().equals(open.claim())
-                        && it.at(open.round()).isEmpty());
-        return isUnstated ? ", such as \"" + open.claim() + "\" itself" : "";
-    }
-
-    /** The advice on a state in which this round begins. */
-    private String excluding(int round) {
-        return "state an invariant" + AdviceFormatting.before(context.system, round) + " that excludes it";
+        if (tried.isEmpty()) {
+            String reason =
+                    "the earlier rounds of the phase may exclude the first state, but no short proof shows that;";
+            prover.firstResistingPhase(isWanted)
+                    .ifPresent(open -> show(prover, open, Optional.empty(), reason, otherwise));
+        }
     }
 
     private void show(
-            ObligationProver prover, ProofObligation open, Optional<ComposedObligation> composed, String advice) {
-        if (prover.executed(open, composed) instanceof Verdict.NotInductive verdict) {
-            Set<String> unrelated = new FieldDependencies(context.system).unrelated(open, composed);
-            show(open.name(), Optional.of(verdict.step()), unrelated, advice);
+            ObligationProver prover,
+            ProofObligation open,
+            Optional<ComposedObligation> composed,
+            String reason,
+            String otherwise) {
+        if (!(prover.executed(open, composed) instanceof Verdict.NotInductive verdict)) {
+            return;
         }
+        int first = composed.map(it -> it.phase().round(0).index()).orElse(open.round());
+        String advice = reason + " state an invariant" + AdviceFormatting.before(context.system, first)
+                + " that excludes it" + otherwise;
+        // where no round is executed, the missing invariant relates the goal to just the other fields
+        Set<String> unrelated = verdict.step().schedule().rounds().isEmpty()
+                ? Set.of()
+                : new FieldDependencies(context.system).unrelated(open, composed);
+        show(open.name(), Optional.of(verdict.step()), unrelated, advice);
     }
 
     /** Shows the goal that a long inference works on, with a step that its lemmas so far allow. */

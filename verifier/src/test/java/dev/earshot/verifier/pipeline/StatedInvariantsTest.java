@@ -129,6 +129,49 @@ class StatedInvariantsTest {
     }
 
     @Test
+    void a_state_that_breaks_a_property_has_all_its_fields() {
+        verifier.verify(Protocol.of(Chain::new, spec -> spec.property("third", g -> g.forAll(p -> p.third >= 0))));
+
+        assertThat(steps)
+                .singleElement()
+                .satisfies(step -> assertThat(step.table()).contains("first=").doesNotContain("play no part"));
+    }
+
+    /** Throws in every step that would break its invariant. */
+    static final class Asserting extends DecidingProcess<Integer, Integer> {
+        int source;
+        int copy;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Copy());
+        }
+
+        final class Copy extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                copy = source;
+                source = source == 0 ? 0 : in.max();
+            }
+        }
+    }
+
+    @Test
+    void a_counterexample_on_which_the_code_throws_gives_way_to_the_step_that_throws() {
+        verifier.verify(Protocol.of(Asserting::new, spec -> spec.invariant("copy", g -> g.forAll(p -> p.copy == 0))));
+
+        assertThat(steps)
+                .singleElement()
+                .satisfies(step -> assertThat(step.goal()).startsWith("Copy is defined"));
+    }
+
+    @Test
     void a_phase_that_resists_shows_a_step_of_its_last_round_and_says_that_it_holds_for_three_processes() {
         Report report = verifier.verify(Protocol.of(Chain::new, spec -> {
             spec.invariant("first", g -> g.forAll(p -> p.first <= g.n() && p.first < Integer.MAX_VALUE));
