@@ -39,6 +39,15 @@ final class WatchCommand implements Command {
     @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
     boolean noInfer;
 
+    @Option(
+            names = "--claim",
+            paramLabel = "NAME",
+            description = "Verify only this claim and the invariants; may be given more than once.")
+    List<String> claims = List.of();
+
+    @Option(names = "--alone", description = "With --claim: take the other invariants as given, and infer none.")
+    boolean alone;
+
     @Mixin
     LemmaOptions lemmas;
 
@@ -57,6 +66,10 @@ final class WatchCommand implements Command {
         verify.addAll(names);
         verify.addAll(classPath.given());
         verify.addAll(lemmas.given());
+        claims.forEach(claim -> verify.add("--claim=" + claim));
+        if (alone) {
+            verify.add("--alone");
+        }
         if (quick) {
             verify.add("--quick");
         }

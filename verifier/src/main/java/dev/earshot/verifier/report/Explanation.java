@@ -56,7 +56,7 @@ final class Explanation {
         return given.broken()
                 ? "its proof rests on " + others
                         + (given.claims().size() == 1 ? ", which is not true" : ", some of which are false")
-                : "its proof uses these unproved claims: " + others;
+                : "its proof assumes these unproved claims: " + others;
     }
 
     /**
