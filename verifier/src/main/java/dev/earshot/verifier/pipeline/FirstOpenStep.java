@@ -64,10 +64,25 @@ final class FirstOpenStep {
                     otherwise);
         }
         if (tried.isEmpty()) {
+            prover.firstWithoutShortProof(isWanted).ifPresent(open -> showResisting(prover, open, otherwise));
+        }
+    }
+
+    private void showResisting(ObligationProver prover, ProofObligation open, String otherwise) {
+        if (prover.composed(open).isPresent()) {
             String reason =
                     "the earlier rounds of the phase may exclude the first state, but no short proof shows that;";
-            prover.firstResistingPhase(isWanted)
-                    .ifPresent(open -> show(prover, open, Optional.empty(), reason, otherwise));
+            show(prover, open, Optional.empty(), reason, otherwise);
+        } else {
+            String small = prover.heldUpTo(open)
+                    .map(n -> "it has no counterexample with few values up to n=" + n)
+                    .orElse("no small counterexample was found");
+            show(
+                    open.name(),
+                    Optional.empty(),
+                    Set.of(),
+                    "its short proof has failed, and " + small
+                            + "; wait for longer attempts, or state a step of your argument as an invariant");
         }
     }
 

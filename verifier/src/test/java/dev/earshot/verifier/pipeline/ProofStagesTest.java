@@ -180,6 +180,16 @@ class ProofStagesTest {
 
     @Tag("medium")
     @Test
+    void a_goal_without_a_short_proof_or_a_small_counterexample_is_named_before_the_long_attempts() {
+        Events events = new Events();
+
+        events.of(Protocol.of(Crowd::new, spec -> spec.invariant("few", g -> g.count(p -> p.heard > 0) < 200)), false);
+
+        assertThat(events.all).startsWith("no step: Count keeps: few");
+    }
+
+    @Tag("medium")
+    @Test
     void a_run_takes_the_place_of_the_step() {
         Events events = new Events();
 

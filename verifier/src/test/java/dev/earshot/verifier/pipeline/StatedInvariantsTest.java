@@ -81,9 +81,8 @@ class StatedInvariantsTest {
 
         @Override
         public void stillOpen(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {
-            Trace trace = step.orElseThrow();
-            steps.add(new ShownStep(
-                    goal, trace.schedule().rounds().size(), RunTable.without(unrelated, trace, 120), advice));
+            step.ifPresent(trace -> steps.add(new ShownStep(
+                    goal, trace.schedule().rounds().size(), RunTable.without(unrelated, trace, 120), advice)));
         }
 
         @Override

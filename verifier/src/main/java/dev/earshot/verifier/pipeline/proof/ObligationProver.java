@@ -144,12 +144,20 @@ public final class ObligationProver {
                 each -> shortAttempts.counterexample(each).isPresent());
     }
 
-    /** The first wanted obligation that is false of its own round, and has no short proof with the earlier rounds either. */
-    public Optional<ProofObligation> firstResistingPhase(Predicate<ProofObligation> wanted) {
+    /** The first wanted obligation whose short attempts fail. The later ones need not be tried for that. */
+    public Optional<ProofObligation> firstWithoutShortProof(Predicate<ProofObligation> wanted) {
         return scheduler.findFirst(
                 unstored(wanted),
                 ProofObligation::name,
-                each -> shortAttempts.proof(each).isEmpty() && composed(each).isPresent());
+                each -> shortAttempts.proof(each).isEmpty());
+    }
+
+    /** The largest n up to which the search of small groups has excluded a counterexample to its own round. */
+    public Optional<Integer> heldUpTo(ProofObligation obligation) {
+        return shortAttempts
+                .small(new ObligationForm(obligation))
+                .flatMap(SmallGroups::held)
+                .map(Outcome.Held::to);
     }
 
     /** The obligation with the earlier rounds of its phase, if a small group refutes its own round. */
@@ -168,12 +176,7 @@ public final class ObligationProver {
 
     /** Whether the store or a short attempt has a proof of each obligation that gets such an attempt. */
     public boolean hasShortProofs() {
-        return scheduler
-                .findFirst(
-                        unstored(any -> true),
-                        ProofObligation::name,
-                        each -> shortAttempts.proof(each).isEmpty())
-                .isEmpty();
+        return firstWithoutShortProof(any -> true).isEmpty();
     }
 
     /** A stored proof has passed the bounded check, so its obligation needs no attempt. */
