@@ -106,8 +106,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
         // 5. Inference, and the long proofs that have waited for it.
         inferInvariants(attempt);
-        if (expectsInference && runs.broken().isEmpty() && hasNoNewLemmas(attempt)) {
-            attempt.use(prover.withLongAttempts(attempt.proofs().decisions()));
+        refutation.show(runs.broken());
+        if (expectsInference && hasNoNewLemmas(attempt)) {
+            attempt.use(prover.withLongAttempts(
+                    attempt.proofs().decisions(), runs.broken().keySet()));
         }
 
         // 6. The long searches for runs. Advice comes first, since it can make them needless.
@@ -311,7 +313,6 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** The costly searches for runs against the open claims. A refutation is reported without inferred lemmas. */
     private void searchLongRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
-        refutation.show(runs.broken());
         if (attempt.isSettled()
                 || (infers() && !FalseInvariants.among(runs.broken(), context).isEmpty())) {
             return;
@@ -323,7 +324,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         refutation.show(runs.broken());
         attempt.note(runs.notes());
         if (!runs.broken().isEmpty()) {
-            attempt.use(attempt.firstProofs());
+            attempt.use(
+                    hasNoNewLemmas(attempt)
+                            ? new SystemProofs<>(context, attempt.proofs().decisions())
+                            : attempt.firstProofs());
         }
     }
 

@@ -270,12 +270,12 @@ public final class ObligationProver {
     }
 
     /** Makes the long attempts that were postponed. The other decisions stay. */
-    public ObligationDecisions withLongAttempts(ObligationDecisions decisions) {
+    public ObligationDecisions withLongAttempts(ObligationDecisions decisions, Set<String> broken) {
         Map<ProofObligation, ObligationDecision> kept = new HashMap<>(decisions.byObligation());
         return kept.entrySet()
                         .removeIf(each -> each.getKey().restsOnInvariants()
                                 && each.getValue().resists())
-                ? decide(new Pass(patience(Set.of()), Set.of(), false, kept), () -> {})
+                ? decide(new Pass(patience(broken), broken, false, kept), () -> {})
                 : decisions;
     }
 
