@@ -7,9 +7,11 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ final class AdviceChecker {
     private static final long BUDGET = 6_000_000;
 
     private static final long PER_CHECK = 800_000;
-    /** Proofs get their short attempts only, which take a tenth of this. */
+    /** Each attempt at a proof takes a part of this. */
     private static final long PER_PROOF = 3_000_000;
 
     private static final int LARGEST = 4;
@@ -75,8 +77,8 @@ final class AdviceChecker {
         if (!hasBudget() || sizes.isEmpty()) {
             return false;
         }
-        Outcome outcome =
-                prover.prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.GLANCE);
+        Outcome outcome = new ProofSearch.Goal(prover, sequent, ProofStrategy.FOR_ADVICE)
+                .prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.LITTLE);
         left -= outcome.effort();
         return outcome instanceof Outcome.Proved;
     }

@@ -71,6 +71,12 @@ public record ProofStrategy(
             new ProofStrategy("long/eager", Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
             new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
+    /** The strategies that try out advice: the short ones, and the beginning of the long attempt with patterns. */
+    public static final List<ProofStrategy> FOR_ADVICE = TABLE.stream()
+            .filter(it -> it.stage.isShort() || it.tier == EAGER)
+            .map(it -> it.stage.isShort() ? it : it.from(Premises.ALL).taking(4))
+            .toList();
+
     /** Goes on with a search by models that its budget has ended, once small groups have no counterexample. */
     public static final ProofStrategy MODELS_CONTINUED = byModels("short/models-continued", Stage.SHORT, 20);
 
