@@ -462,6 +462,19 @@ class LauncherTest {
     }
 
     @Test
+    void a_module_that_is_newer_than_the_class_archive_renews_it() throws Exception {
+        archive("old");
+        launch("install", "here");
+        assertThat(shell("here/bin/earshot list").text()).doesNotContain(ARCHIVING);
+        Path module =
+                Files.createDirectories(folder.resolve("here/lib/earshot/lib")).resolve("earshot-verifier.jar");
+        Files.setLastModifiedTime(
+                Files.writeString(module, "new"), FileTime.from(Instant.now().plusSeconds(3600)));
+
+        assertThat(shell("here/bin/earshot list").text()).startsWith(ARCHIVING);
+    }
+
+    @Test
     void the_jvm_is_told_how_the_script_is_started_again() throws Exception {
         archive("old");
         launch("install", "here");
