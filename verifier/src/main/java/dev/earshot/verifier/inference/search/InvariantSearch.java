@@ -339,7 +339,7 @@ public final class InvariantSearch {
         StopReason ending = StopReason.PROVED;
         for (InductionGoals.TargetObligation wanted : goals.wanted.stream()
                 .filter(it -> !skipped.contains(it.obligation().name()))
-                .sorted(Comparator.comparingInt(InvariantSearch::rank))
+                .sorted(Comparator.comparingInt(InvariantSearch::rank).thenComparingInt(this::turn))
                 .toList()) {
             ProofObligation obligation = wanted.obligation();
             if (failed.stream().anyMatch(it -> it.claim().equals(obligation.claim()))) {
@@ -429,6 +429,21 @@ public final class InvariantSearch {
             case STEP, ENFORCED -> 2;
             case IN_RANGE, LINK, POSSIBLE -> 3;
         };
+    }
+
+    /**
+     * A property that fails uses most of the budget, and leaves lemmas given up that the next may need. So the second pass
+     * takes the properties in the opposite order.
+     */
+    private int turn(InductionGoals.TargetObligation wanted) {
+        ProofObligation obligation = wanted.obligation();
+        boolean isReversed = goals.pass == Pass.BY_ROUNDS && obligation.kind() == Obligation.Kind.FOLLOWS;
+        return isReversed
+                ? -goals.system.claims().stream()
+                        .map(GuidedClaim::name)
+                        .toList()
+                        .indexOf(obligation.claim())
+                : 0;
     }
 
     /** Whether the obligation needs no lemma, or has got some. */
