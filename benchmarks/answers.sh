@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # How long an author who states invariants waits for a proof or the next step.
-# Called by benchmarks/run answers; timing.sh has the settings. BASELINE names the launcher of the release whose
+# Called by benchmarks/run answers [cold] [edits]; timing.sh has the settings. BASELINE names the launcher of the release whose
 # `verify LastVoting --no-cache` is the unit, by default that of .ci/previous-release.
 set -euo pipefail
 # shellcheck source=benchmarks/timing.sh
@@ -38,6 +38,70 @@ row() {
   printf '| %s | %s | %s | %s |\n' "$input" "$verdict" "$(in_units "$(<"$work/answer")")" "$(in_units "$cpu")"
 }
 
+cold() {
+  printf '| input | answer | until the step, or until no obligation is open | until the report |\n|---|---|--:|--:|\n'
+  row leader-based/weak-invariants/Synod "$step" --no-infer
+  row logs/weak-invariants/Raft "$step" --no-infer
+  for input in "${inductive[@]}" one-third-rule/StaleLemma leader-based/StatedLock leader-based/LateVerdict; do
+    row "$input" "$closed"
+  done
+}
+
+# Compiles the source $1 without its invariant number $2, counted from 1, and puts the classes where watch looks.
+compile_without() {
+  local copy=$work/${1##*/}
+  awk -v left="$2" '/^ *spec\.invariant\(/ && ++seen == left { skips = 1 } !skips; /;$/ { skips = 0 }' "$1" >"$copy"
+  rm -rf "$work/edited"
+  javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/edited" "$copy"
+  cp -R "$work/edited/." "$work/classes"
+}
+
+# Reads the watcher's progress up to a line that matches $1, and prints its CPU time so far; nothing if it has ended.
+watched() {
+  local line
+  while IFS= read -r -u 3 line; do
+    if [[ $line =~ $1 ]]; then
+      cpu_of "$watcher"
+      return
+    fi
+  done
+}
+
+# Leaves out each invariant of the input $1 in turn, with a new JVM and cache. The last one is then added under watch.
+edited() {
+  local source=corpus/$1.java count left watcher before after waits=() added=-
+  count=$(grep -c '^ *spec\.invariant(' "$source")
+  for ((left = 1; left <= count; left++)); do
+    compile_without "$source" "$left"
+    rm -rf "$XDG_CACHE_HOME/earshot/results"
+    (ulimit -t "$seconds" && exec "$this" watch "$(class_of "$source")" --classpath "$work/classes" --no-infer) \
+      >/dev/null 2>"$work/progress" &
+    watcher=$!
+    exec 3<"$work/progress"
+    waits+=("$(in_units "$(watched "$step|$closed|^waiting")")")
+    if ((left == count)); then
+      watched 'the checks go on|^waiting' >/dev/null
+      compile_without "$source" 0
+      before=$(watched '^class files have changed')
+      after=$(watched "$closed|^waiting")
+      [ -z "$after" ] || added=$(in_units "$(awk "BEGIN { print $after - $before }")")
+    fi
+    kill "$watcher" 2>/dev/null || :
+    wait "$watcher" || :
+    exec 3<&-
+  done
+  printf '| %s | %s | %s |\n' "$1" "${waits[*]}" "$added"
+}
+
+edits() {
+  printf '| input | without each invariant | the last one added under watch |\n|---|---|--:|\n'
+  for input in "${inductive[@]}"; do
+    edited "$input"
+  done
+}
+
+export XDG_CACHE_HOME=$work/cache
+inductive=(leader-based/inductive/Synod registers/inductive/AbdRegister logs/inductive/ViewstampedReplication)
 step='this step breaks it'
 closed=': none of '
 mkfifo "$work/progress"
@@ -49,10 +113,11 @@ unit=$(for _ in 1 2 3; do
 done | sort -n | sed -n 2p)
 
 printf 'The unit is %.1f CPU s.\n\n' "$unit"
-printf '| input | answer | until the step, or until no obligation is open | until the report |\n|---|---|--:|--:|\n'
-row leader-based/weak-invariants/Synod "$step" --no-infer
-row logs/weak-invariants/Raft "$step" --no-infer
-for input in leader-based/inductive/Synod registers/inductive/AbdRegister logs/inductive/ViewstampedReplication \
-  one-third-rule/StaleLemma leader-based/StatedLock leader-based/LateVerdict; do
-  row "$input" "$closed"
+[ $# -gt 0 ] || set -- cold edits
+for part; do
+  case $part in
+    cold | edits) "$part" ;;
+    *) echo "error: '$part' is neither cold nor edits" >&2 && exit 3 ;;
+  esac
+  echo
 done
