@@ -1,6 +1,5 @@
 package dev.earshot.verifier.smt;
 
-import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.attempts.AttemptTrace;
@@ -13,6 +12,7 @@ import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
+import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
@@ -417,8 +417,8 @@ public final class Prover {
      */
     public Outcome glance(Sequent sequent) {
         // settings without the tier of the first strategies ask for others
-boolean hasFirst = settings.attempts().stream().anyMatch(it -> it.tier() == Tier.NARROW);
-return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, hasFirst ? Stage.FIRST : Stage.SHORT));
+        boolean hasFirst = settings.attempts().stream().anyMatch(it -> it.tier() == Tier.NARROW);
+        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, hasFirst ? Stage.FIRST : Stage.SHORT));
     }
 
     private Outcome fromAllPremises(Sequent sequent, List<ProofStrategy> strategies) {

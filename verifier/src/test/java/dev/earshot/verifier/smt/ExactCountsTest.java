@@ -59,7 +59,8 @@ class ExactCountsTest {
     private static final Term F = constant("f");
     private static final Term HEARD = apply(HO, ME, Q);
 
-    private static final List<ProofStrategy> BY_MODELS = ProofStrategy.TABLE.stream().filter(it -> it.stage().isShort())
+    private static final List<ProofStrategy> BY_MODELS = ProofStrategy.TABLE.stream()
+            .filter(it -> it.stage().isShort())
             .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS) && it.scope() == StrategyApplicability.ANY)
             .toList();
 
