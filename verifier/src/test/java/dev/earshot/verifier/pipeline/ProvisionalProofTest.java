@@ -93,11 +93,13 @@ class ProvisionalProofTest {
 
     @Tag("medium")
     @Test
-    void a_proof_whose_small_groups_were_not_searched_is_neither_reported_nor_stored() {
+    void a_proof_whose_small_groups_were_not_searched_is_not_reported_and_gets_that_search_when_it_is_reused() {
         assertThat(obligations(verified(true)))
                 .singleElement()
                 .matches(it -> !it.verdict().isGood());
-        assertThat(obligations(verified(false))).singleElement().matches(it -> !it.cached());
+        told.clear();
+        assertThat(obligations(verified(false))).singleElement().matches(ObligationReport::cached);
+        assertThat(told).contains("small groups: across Sink: values sink");
     }
 
     /** Valid, but refuted among the few integers that a small group has: it stands for a wrong proof. */
@@ -112,7 +114,12 @@ class ProvisionalProofTest {
     }
 
     @Test
-    void a_counterexample_overrules_a_quick_proof() {
+    void a_counterexample_overrules_a_quick_proof_whether_it_is_new_or_stored() {
+        assertOverruled();
+        assertOverruled();
+    }
+
+    private void assertOverruled() {
         RoundSystem system =
                 Reader.create().read(protocol).system().orElseThrow().model();
         ProofObligation planted = new ProofObligation(

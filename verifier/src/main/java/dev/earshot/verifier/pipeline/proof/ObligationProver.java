@@ -73,7 +73,7 @@ public final class ObligationProver {
     private final ObligationVerdicts verdicts;
     private final SingleObligationProver single;
 
-    /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
+    /** The obligations whose decision lacks the search of small groups, so that it is not final. */
     private final Map<ProofObligation, Patience> provisional = new ConcurrentHashMap<>();
 
     /**
@@ -209,7 +209,7 @@ public final class ObligationProver {
         return checked(decideProvisionally(broken, false));
     }
 
-    /** The decisions after the bounded check of their short proofs, which are stored then. */
+    /** The decisions after the bounded check of their short proofs, which are then stored as checked. */
     public ObligationDecisions checked(ObligationDecisions decisions) {
         searchSmallGroups(decisions);
         return confirmed(decisions);
