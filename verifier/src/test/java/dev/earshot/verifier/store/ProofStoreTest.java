@@ -164,6 +164,13 @@ class ProofStoreTest {
                 .containsExactly(false);
     }
 
+    /** All files of the store that has this one. A short proof has a second file, with its premises. */
+    private static List<Path> filesBeside(Path file) throws IOException {
+        try (Stream<Path> all = Files.walk(file.getParent().getParent())) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
     @Tag("medium")
     @Test
     void a_damaged_file_counts_as_missing_and_is_replaced() throws IOException {
@@ -177,11 +184,16 @@ class ProofStoreTest {
                 text.replaceFirst("[0-9]+", "1"),
                 text + text,
                 "\u0000".repeat(200))) {
-            Files.writeString(file, damaged);
+            for (Path each : filesBeside(file)) {
+                Files.writeString(each, damaged);
+            }
             assertThat(cached(verify(STAYS))).as(damaged).containsExactly(false);
             assertThat(Files.readString(file)).isEqualTo(text);
         }
         for (String foreign : List.of("", "effort 1\n", "1\n", "1\n1\n", "1\n-1\n", "1\n0\n0\n")) {
+            for (Path each : filesBeside(file)) {
+                Files.delete(each);
+            }
             KeptText.keep(file, foreign);
             assertThat(cached(verify(STAYS))).as(foreign).containsExactly(false);
         }
