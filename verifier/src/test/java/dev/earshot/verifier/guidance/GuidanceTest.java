@@ -441,8 +441,9 @@ class GuidanceTest {
         Report report = ToyBudget.verifier().verify(protocol);
 
         assertThat(outcome(read(protocol), "lemma for Raise: one")).isInstanceOf(Outcome.Refuted.class);
-        assertThat(verdict(report, "one")).isInstanceOf(Verdict.Refuted.class);
-        assertThat(report.claims()).noneMatch(claim -> claim.verdict().isGood());
+        assertThat(List.of("never up", "one", "two"))
+                .allMatch(name -> verdict(report, name) instanceof Verdict.Refuted);
+        assertThat(verdict(report, "true")).isInstanceOf(Verdict.Proved.class);
         assertThat(report.claims()).noneMatch(claim -> claim.verdict() instanceof Verdict.Vacuous);
     }
 

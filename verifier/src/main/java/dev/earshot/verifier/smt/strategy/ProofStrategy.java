@@ -69,11 +69,14 @@ public record ProofStrategy(
                     .onlyFor(StrategyApplicability.RELATIONS),
             byModels("long/models", Stage.LONG, 20).from(Premises.NEEDED_OR_ALL),
             new ProofStrategy("long/eager", Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
+            // without a premise that only large groups need, the solver may use up its budget and not run out of
+            // instances
+            new ProofStrategy("last/eager-from-all", Stage.LAST, EAGER, Premises.ALL, CaseSplitting.SPLIT),
             new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
     /** The strategies that try out advice: the short ones, and the beginning of the long attempt with patterns. */
     public static final List<ProofStrategy> FOR_ADVICE = TABLE.stream()
-            .filter(it -> it.stage.isShort() || it.tier == EAGER)
+            .filter(it -> it.stage.isShort() || (it.stage == Stage.LONG && it.tier == EAGER))
             .map(it -> it.stage.isShort() ? it : it.from(Premises.ALL).taking(4))
             .toList();
 
@@ -184,7 +187,7 @@ public record ProofStrategy(
         SHORT,
         /** Attempts with their whole budget. */
         LONG,
-        /** The attempt with most instances. */
+        /** The attempts with most premises and instances. */
         LAST;
 
         /** Whether a check gets a part of the budget, and the solver splits on the oldest instances first. */
