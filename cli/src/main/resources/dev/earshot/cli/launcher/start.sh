@@ -106,11 +106,8 @@ use_class_archive() {
 
 outdated() {
   [ -e "$archive" ] || return 0
-  rest=$real:$1:
-  # a build renews only the modules that have changed, and the manifest of the command's jar names the others
-  for module in "${1%/*}"/lib/earshot-*.jar; do
-    rest=$rest$module:
-  done
+  # a build renews only the modules that have changed, which need not include the command's own jar
+  rest=$real:$1:$(set +f && printf '%s:' "${1%/*}"/lib/earshot-*.jar)
   while [ -n "$rest" ]; do
     # shellcheck disable=SC3013 # dash, bash, ksh and BusyBox have it
     if [ "${rest%%:*}" -nt "$archive" ]; then return 0; fi
