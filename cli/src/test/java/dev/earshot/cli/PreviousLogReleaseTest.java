@@ -71,6 +71,10 @@ class PreviousLogReleaseTest {
         List<Member> members = new ArrayList<>();
         for (int p = 0; p < 3; p++) {
             members.add(serve(PREVIOUS, "old", p));
+            // a member says so only after it has waited a while for the others
+            while (members.get(0).process().isAlive() && !said("old-p0").contains(NEW_FOLDER)) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
         }
         awaitWrites(members);
         Ran newClient = Ran.in(folder, "log", "status", "group.conf", "--patience", "2m");
