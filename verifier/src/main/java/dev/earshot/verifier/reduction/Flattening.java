@@ -132,7 +132,8 @@ public final class Flattening {
 
     private Parts application(Apply apply, Map<Term, Parts> done) {
         if ((apply.is(Operator.LE) || apply.is(Operator.LT))
-                && apply.arguments().stream().anyMatch(Flattening::isQuotient)) {
+                && apply.arguments().stream().anyMatch(Flattening::isQuotient)
+                && apply.arguments().stream().noneMatch(Flattening::isPosition)) {
             try {
                 return new Parts.Plain(multiplied(apply, done));
             } catch (ArithmeticException e) {
@@ -310,6 +311,12 @@ public final class Flattening {
             return left;
         });
         return equalities;
+    }
+
+    /** A position must keep the factor 1, since proofs know how many processes stand before a bound only in that form. */
+    private static boolean isPosition(Term side) {
+        return side.operands(Operator.ADD).stream()
+                .anyMatch(it -> it instanceof Apply apply && apply.is(Function.POSITION));
     }
 
     private static boolean isQuotient(Term term) {
