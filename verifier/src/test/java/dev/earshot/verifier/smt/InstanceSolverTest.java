@@ -205,6 +205,7 @@ class InstanceSolverTest {
                         "a full set",
                         "another member",
                         "bounds of a count",
+                        "extreme member",
                         "instance",
                         "large sets meet",
                         "n",
@@ -215,8 +216,8 @@ class InstanceSolverTest {
     }
 
     private static List<Term> faults(Clause clause) {
-        boolean isPremise =
-                clause.origin().startsWith("given") || clause.origin().equals("not goal");
+        boolean isPremise = clause.origin().startsWith("given")
+                || Set.of("not goal", "meaning of /").contains(clause.origin());
         return isPremise || !(clause.matrix() instanceof Apply) ? List.of() : PlantedAxiomsTest.faults(clause.matrix());
     }
 

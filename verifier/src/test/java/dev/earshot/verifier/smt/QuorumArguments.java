@@ -24,6 +24,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,6 +35,32 @@ enum QuorumArguments {
         @Override
         Sequent weakerBy(Term k) {
             return of(exists(Q, and(a(Q), b(Q))), isMajority(a(Q), k), isMajority(b(Q), k));
+        }
+    },
+    A_SET_HAS_A_LARGEST_MEMBER {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term isLargest = forAll(Q, implies(a(Q), le(field("major", Sort.INT, Q), field("major", Sort.INT, P))));
+            return of(exists(P, and(a(P), isLargest)), lt(integer(0), add(count(Q, a(Q)), k)));
+        }
+    },
+    A_SET_HAS_A_SMALLEST_MEMBER_BY_TWO_KEYS {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term ofP = field("major", Sort.INT, P);
+            Term ofQ = field("major", Sort.INT, Q);
+            Term precedes = or(
+                    lt(ofQ, ofP),
+                    and(eq(ofQ, ofP), lt(field("minor", Sort.INT, Q), add(field("minor", Sort.INT, P), k))));
+            return of(exists(P, and(a(P), not(exists(Q, and(a(Q), precedes))))), a(LEADER));
+        }
+    },
+    FEWER_THAN_A_THIRD_STAND_BEFORE_A_QUOTIENT {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term bound = Terms.div(add(n(), integer(-1), k), integer(3));
+            return of(
+                    lt(mul(3, count(Q, a(Q))), n()), forAll(Q, implies(a(Q), lt(apply(Function.POSITION, Q), bound))));
         }
     },
     THREE_SETS_MEET {

@@ -268,7 +268,9 @@ final class Justification {
         Instance witness = new Instance(problem.schemes.witness(some), atom.arguments());
         int weight = instances.weightOfWitness(some, ancestry);
         agenda.at(ancestry.cost() + ancestry.surcharge() + weight + Math.min(weight, 1), () -> {
-            if (!followIfKnown(witness) && !hasExample(some, binding)) {
+            if (followIfKnown(witness)) {
+                compareWitnesses(some, atom);
+            } else if (!hasExample(some, binding)) {
                 Cell mailbox = mailbox(atom);
                 if (mailbox == null) {
                     need(witness);
@@ -277,6 +279,23 @@ final class Justification {
                             costOf(witness) + Costs.GUARD,
                             () -> agenda.lacksSender(mailbox, witness, problem.conditions(some)));
                 }
+            }
+        });
+    }
+
+    /** If the witness of the atom is to be the best, no other witness of the same formula may beat it. */
+    private void compareWitnesses(NamedBinder some, Apply atom) {
+        Scheme extreme = problem.schemes.extreme(some);
+        if (extreme == null) {
+            return;
+        }
+        Binding binding = Binding.of(some, atom);
+        universals.atEachProcess(rival -> {
+            Binding pair = binding.with(0, rival);
+            if (rival instanceof Apply use
+                    && some.equals(problem.schemes.witnessedBy(use.symbol()))
+                    && valuation.of(extreme.clause().matrix(), pair) == 0) {
+                need(new Instance(extreme, pair.terms()));
             }
         });
     }

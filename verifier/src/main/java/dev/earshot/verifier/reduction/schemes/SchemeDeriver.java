@@ -24,6 +24,7 @@ public final class SchemeDeriver {
     private final Kernel kernel;
     private final BinderNames names;
     private final Map<Function, DerivedFact> definitions = new HashMap<>();
+    private final Map<Term, List<DerivedFact>> extremes = new HashMap<>();
     private int exceptions;
 
     public SchemeDeriver(Kernel kernel, BinderNames names) {
@@ -59,7 +60,33 @@ public final class SchemeDeriver {
                 .toList();
     }
 
-    /** A process that no scheme speaks of, for an application of the rule Count. */
+    /** If the rival satisfies the body, so does the head, and the rival does not beat it in the order. */
+    List<DerivedFact> extreme(NamedBinder some, Term head, List<WitnessOrder.Key> order, Term rival) {
+        return extremes.computeIfAbsent(head, any -> defineExtreme(some, head, order)).stream()
+                .map(fact -> kernel.substitute(fact, Map.of(some.variables().get(0), rival)))
+                .toList();
+    }
+
+    /** Applies the rule Extreme for each key, to the processes that are best by the keys before it. */
+    private List<DerivedFact> defineExtreme(NamedBinder some, Term head, List<WitnessOrder.Key> order) {
+        // the names in the body must have their meaning before a definition uses them
+        List<DerivedFact> facts = new ArrayList<>(meaning(some, some.scope()));
+        Var process = some.variables().get(0);
+        Term candidate = some.body();
+        Term bestSoFar = process;
+        for (int i = 0; i < order.size(); i++) {
+            WitnessOrder.Key key = order.get(i);
+            Term best = i == order.size() - 1 ? head : exception(some.parameters());
+            DerivedFact fact = kernel.extreme(best, process, candidate, key.value(), key.isLeast());
+            facts.add(fact);
+            facts.add(kernel.substitute(fact, Map.of(process, bestSoFar)));
+            candidate = Terms.and(candidate, Terms.eq(key.value(), Rewriting.substitute(key.value(), process, best)));
+            bestSoFar = best;
+        }
+        return facts;
+    }
+
+    /** A process that no scheme speaks of, as the head for an application of a rule. */
     Term exception(List<Var> parameters) {
         List<Sort> sorts = parameters.stream().map(Var::sort).toList();
         Function exception = Function.of("exception " + ++exceptions, sorts, Sort.PID, Role.SKOLEM);

@@ -59,6 +59,7 @@ public final class Schemes {
     private final Map<Symbol, List<Side>> overlaps = new HashMap<>();
     private final Map<Symbol, Integer> places = new HashMap<>();
     private final Map<Symbol, NamedBinder> witnessed = new HashMap<>();
+    private final Map<Symbol, Scheme> extremes = new HashMap<>();
 
     public Schemes(BinderNames names) {
         this.names = names;
@@ -104,12 +105,49 @@ public final class Schemes {
                 witnesses.add(apply(witness, List.<Term>copyOf(some.parameters())));
             }
             List<Term> scope = joined(some.parameters(), witnesses);
+            List<WitnessOrder.Key> order = WitnessOrder.of(some, names);
+            Term best = witnesses.get(0);
+            if (!order.isEmpty()) {
+                extremes.put(some.name(), extreme(some, best, order));
+            }
             return new Scheme("witness", some.parameters(), implies(some.head(), at(some, scope)), some.head(), it -> {
                 List<DerivedFact> facts = new ArrayList<>(it.meaning(some, scope));
-                facts.add(it.kernel().choose(some.binder(), witnesses));
+                if (order.isEmpty()) {
+                    facts.add(it.kernel().choose(some.binder(), witnesses));
+                } else {
+                    Term any = it.exception(some.parameters());
+                    facts.add(it.kernel().choose(some.binder(), List.of(any)));
+                    facts.addAll(it.meaning(some, joined(some.parameters(), List.of(any))));
+                    facts.addAll(it.extreme(some, best, order, any));
+                }
                 return facts;
             });
         });
+    }
+
+    /**
+     * No process that satisfies an existential formula beats its {@link #witness} in the {@link WitnessOrder}. The variables are
+     * the formula's parameters, and then the process. It is null if the formula has no order, or no witness yet.
+     */
+    public @Nullable Scheme extreme(NamedBinder some) {
+        return extremes.get(some.name());
+    }
+
+    private static Scheme extreme(NamedBinder some, Term best, List<WitnessOrder.Key> order) {
+        Var rival = some.variables().get(0);
+        List<Term> bounds = new ArrayList<>();
+        Term isTied = Literal.TRUE;
+        for (WitnessOrder.Key key : order) {
+            Term ofBest = Rewriting.substitute(key.value(), rival, best);
+            bounds.add(implies(isTied, key.isLeast() ? le(ofBest, key.value()) : le(key.value(), ofBest)));
+            isTied = and(isTied, eq(key.value(), ofBest));
+        }
+        return new Scheme(
+                "extreme member",
+                some.scope(),
+                implies(some.body(), and(bounds)),
+                best,
+                it -> it.extreme(some, best, order, rival));
     }
 
     /** A count is from 0 to n. The variables are its parameters. */

@@ -141,6 +141,28 @@ class SchemesTest {
                 .contains("instance", "witness");
     }
 
+    @Test
+    void one_witness_beats_all_rivals_and_none_beats_them_strictly() {
+        Term beatsP = exists(Q, and(apply(Shadowed.FLAG, Q), lt(apply(Shadowed.TS, P), apply(Shadowed.TS, Q))));
+        named(exists(P, not(beatsP)));
+        NamedBinder some = named(beatsP);
+        Clause witness = schemes.witness(some).clause();
+        Term extreme = schemes.extreme(some).clause().matrix();
+        UnaryOperator<Term> both = it -> {
+            Var best = Var.fresh("w", Sort.PID);
+            return forAll(
+                    some.parameters(),
+                    exists(best, forAll(some.variables(), unnamed(and(witness.matrix(), it), best))));
+        };
+        List<Structure> structures = Stream.iterate(0, seed -> seed + 1)
+                .limit(50)
+                .map(seed -> Shadowed.structure(new SplittableRandom(seed)))
+                .toList();
+
+        assertThat(structures).allMatch(it -> Evaluator.holds(both.apply(extreme), it));
+        assertThat(structures).anyMatch(it -> !Evaluator.holds(both.apply(tighter(extreme)), it));
+    }
+
     private static Term tighter(Term formula) {
         if (!(formula instanceof Apply apply)) {
             return formula;
