@@ -182,9 +182,17 @@ final class CollectionMeanings {
         return content instanceof Val.Poison ? content : SymbolicHeap.immutable(SymbolicHeap.keyed(call, fresh));
     }
 
+    private static boolean isArrayOfUnknownLength(Call call, Val array) {
+        return SymbolicHeap.read(call, array).datum() instanceof Datum.Keyed keyed
+                && !(keyed.extent() instanceof Literal);
+    }
+
     /** A collection of the arguments. */
     private static Val listed(Call call, Method method) {
         Class<?> type = method.getReturnType();
+        if (type == List.class && method.isVarArgs() && isArrayOfUnknownLength(call, call.nonNull(0))) {
+            return ListMeanings.ofArray(call, call.nonNull(0));
+        }
         List<ElementComprehension> runs = method.isVarArgs()
                 ? IterationSources.runs(call, call.nonNull(0))
                 : call.arguments().stream()

@@ -198,6 +198,16 @@ final class ListMeanings {
         return Val.Poison.WORD;
     }
 
+    /** An immutable list with the length and the elements of the array, none of which may be null. */
+    static Val ofArray(Call call, Val array) {
+        Datum.Keyed old = SymbolicHeap.shallow(call, array);
+        Datum.Keyed list =
+                SymbolicCollections.over(old, SymbolicCollections.pattern(old.key(), SymbolicCollections.NOTHING));
+        Datum element = SetAndMapMeanings.element(
+                call, FoldDomain.unordered(list.variables(), list.has()), inner -> new Val.Data(list.value()));
+        return SymbolicHeap.immutable(list.with(list.extent(), element).from(Datum.Origin.of(List.class)));
+    }
+
     private static Val add(Call call, Val element) {
         Val self = call.argument(0);
         if (!element.isReference() || !isIndexed(call, self)) {
