@@ -16,8 +16,10 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.ConditionalBranches;
 import dev.earshot.verifier.inference.groups.Thresholds;
 import dev.earshot.verifier.inference.roles.CountingTerms;
+import dev.earshot.verifier.inference.roles.GuardQuorums;
 import dev.earshot.verifier.inference.roles.ProcessNumberings;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -123,12 +125,8 @@ public final class PredicateMiner {
                         && writers(it.function()).isEmpty())
                 .forEach(it -> neverSet.add(it.function()));
         constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, ClauseGrammar.P), value)));
-        for (Term formula : formulas) {
-            Rewriting.visit(
-                    Rewriting.replace(
-                            formula, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at))),
-                    this::notice);
-        }
+        system.rounds().forEach(round -> round.updates().forEach(this::noticeGuard));
+        formulas.forEach(formula -> Rewriting.visit(withConstants(formula), this::notice));
         system.rounds().stream()
                 .flatMap(round -> round.defined().stream())
                 .filter(operation -> !operation.isInRange())
@@ -173,6 +171,19 @@ public final class PredicateMiner {
     /** That the process had its turn before this one. */
     static Term isPast(Term turn, Var process) {
         return Terms.lt(Terms.apply(Function.POSITION, process), turn);
+    }
+
+    private Term withConstants(Term term) {
+        return Rewriting.replace(term, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at)));
+    }
+
+    /** A guard that is one comparison is noticed as that. So are the conjuncts of one, each of which gives a lemma of its own. */
+    private void noticeGuard(Layout.Update update) {
+        GuardQuorums.of(new Layout.Update(update.function(), update.arguments(), withConstants(update.value())), counts)
+                .stream()
+                .flatMap(quorum -> quorum.operands(Operator.AND).stream())
+                .filter(it -> it instanceof Apply test && !isComparison(test) && !isConstant(test))
+                .forEach(quorum -> addThreshold(quorum, Rewriting.functions(update.value())));
     }
 
     private void noticeTurn(Term number) {
@@ -224,9 +235,9 @@ public final class PredicateMiner {
             }
         }
         if (!apply.is(Operator.EQ)) {
-            boolean isWeighted = CountingTerms.isWeighted(apply);
-            for (Term left : counts.cases(apply.argument(0), isWeighted)) {
-                for (Term right : counts.cases(apply.argument(1), isWeighted)) {
+
+            for (Term left : counts.cases(apply.argument(0))) {
+                for (Term right : counts.cases(apply.argument(1))) {
                     Term shape = Terms.rebuild(apply.symbol(), List.of(left, right));
                     threshold(shape, Rewriting.functions(apply));
                     threshold(Terms.not(shape), Rewriting.functions(apply));
@@ -271,15 +282,19 @@ public final class PredicateMiner {
                 && isConstant(apply.argument(0))
                 && !isConstant(apply.argument(1))
                 && apply.arguments().stream().allMatch(PredicateMiner::hasSmallSummands)) {
-            // n - f may be written with its summands in either order
-            Term known = thresholds.stream()
-                    .filter(it -> CandidateClause.key(it).equals(CandidateClause.key(apply)))
-                    .findFirst()
-                    .orElse(apply);
-            thresholds.add(known);
-            if (!known.equals(SOME) && !known.equals(ALL)) {
-                ofSenders.computeIfAbsent(known, any -> new HashSet<>()).addAll(read);
-            }
+            addThreshold(apply, read);
+        }
+    }
+
+    private void addThreshold(Term threshold, Set<Function> read) {
+        // n - f may be written with its summands in either order
+        Term known = thresholds.stream()
+                .filter(it -> CandidateClause.key(it).equals(CandidateClause.key(threshold)))
+                .findFirst()
+                .orElse(threshold);
+        thresholds.add(known);
+        if (!known.equals(SOME) && !known.equals(ALL)) {
+            ofSenders.computeIfAbsent(known, any -> new HashSet<>()).addAll(read);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * A threshold is a formula which says that a set of processes is large. Most speak of its size, as {@code n < 2 * COUNT}
- * does. One with weighted votes counts its members in several subgroups.
+ * does. Others count its members in subgroups or ask for a certain member, and join such tests by "and" and "or".
  */
 public final class Thresholds {
     /** Stands for the size of the set. */
@@ -33,10 +33,18 @@ public final class Thresholds {
         return Terms.count(process, Terms.and(Terms.apply(MEMBER, process), test));
     }
 
+    /** Stands for the test that a certain process is in the set. */
+    public static Term includes(Term process) {
+        return Terms.apply(MEMBER, process);
+    }
+
     /** That the processes with a property reach the threshold. */
     public static Term reachedBy(Term threshold, Var process, Term member) {
         if (threshold.equals(COUNT)) {
             return Terms.count(process, member);
+        }
+        if (threshold instanceof Apply test && test.is(MEMBER)) {
+            return Rewriting.substitute(member, process, test.argument(0));
         }
         if (threshold instanceof Bind count) {
             Term inSubgroup = Rewriting.replace(

@@ -19,6 +19,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the numbers that count processes from those that do not, such as ballots, so that only the first have thresholds. */
@@ -68,29 +69,28 @@ public final class CountingTerms {
                 || (number instanceof Apply apply && apply.symbol() instanceof Function it && holders.contains(it));
     }
 
-    /** Whether a side of the comparison adds up the counts of different subgroups, as weighted votes do. */
-    public static boolean isWeighted(Apply comparison) {
-        return comparison.arguments().stream()
-                .anyMatch(side -> side.operands(Operator.ADD).stream()
-                                .map(it -> it instanceof Apply product && product.is(Operator.MUL)
-                                        ? product.argument(1)
-                                        : it)
-                                .filter(Bind.class::isInstance)
-                                .map(it -> inSubgroup((Bind) it))
-                                .distinct()
-                                .count()
-                        > 1);
+    /** Whether the term reads only the ring, n and the parameters. */
+    static boolean isFixed(Term term) {
+        return Rewriting.functions(term).stream()
+                .allMatch(read ->
+                        read.role() == Role.RING || (read.role() == Role.PARAMETER && !read.equals(Vocabulary.PHASE)));
+    }
+
+    private static boolean isOfPosition(Term test) {
+        return test.free().equals(Set.of(MEMBER)) && isFixed(test);
+    }
+
+    /** What a count asks of a process besides its position. Counts that agree in this are of one set. */
+    static Set<Term> membership(Bind count) {
+        return Rewriting.instantiate(count, List.of(MEMBER)).operands(Operator.AND).stream()
+                .filter(it -> !isOfPosition(it))
+                .collect(Collectors.toSet());
     }
 
     /** The placeholder for a count, with the tests that it makes of the position. */
     private static Term inSubgroup(Bind count) {
-        List<Term> tests = count.body().operands(Operator.AND).stream()
-                .filter(it -> it.free().equals(Set.of(count.variable())))
-                .filter(it -> Rewriting.functions(it).contains(Function.POSITION))
-                .filter(it -> Rewriting.functions(it).stream()
-                        .allMatch(read -> read.equals(Function.POSITION)
-                                || (read.role() == Role.PARAMETER && !read.equals(Vocabulary.PHASE))))
-                .map(it -> Rewriting.substitute(it, count.variable(), MEMBER))
+        List<Term> tests = Rewriting.instantiate(count, List.of(MEMBER)).operands(Operator.AND).stream()
+                .filter(CountingTerms::isOfPosition)
                 .toList();
         return tests.isEmpty() ? Thresholds.COUNT : Thresholds.countWhere(MEMBER, Terms.and(tests));
     }
@@ -98,31 +98,28 @@ public final class CountingTerms {
     /**
      * What a side of a comparison may be, with a placeholder for each count. A conditional gives a case for each
      * branch, as in {@code isFast ? 3 * n / 4 : n / 2}. A case that reads any other number is left out.
-     *
-     * @param isWeighted whether each count keeps its subgroup
      */
-    public List<Term> cases(Term side, boolean isWeighted) {
+    public List<Term> cases(Term side) {
         if (isConstant(side) && !Rewriting.functions(side).contains(Vocabulary.PHASE)) {
             return List.of(side);
         }
         if (isCount(side)) {
-            return List.of(isWeighted && side instanceof Bind count ? inSubgroup(count) : Thresholds.COUNT);
+            return List.of(side instanceof Bind count ? inSubgroup(count) : Thresholds.COUNT);
         }
         if (side instanceof Apply choice && choice.is(Operator.ITE)) {
             return limited(ConditionalBranches.outcomes(side).stream()
                     .limit(MOST_CASES)
-                    .flatMap(it -> cases(it, isWeighted).stream()));
+                    .flatMap(it -> cases(it).stream()));
         }
         if (side instanceof Apply product && product.is(Operator.MUL)) {
-            return limited(
-                    cases(product.argument(1), isWeighted).stream().map(it -> Terms.mul(product.argument(0), it)));
+            return limited(cases(product.argument(1)).stream().map(it -> Terms.mul(product.argument(0), it)));
         }
         if (!(side instanceof Apply sum && sum.is(Operator.ADD))) {
             return List.of();
         }
         List<Term> sums = List.of(Terms.integer(0));
         for (Term summand : sum.arguments()) {
-            List<Term> more = cases(summand, isWeighted);
+            List<Term> more = cases(summand);
             sums = limited(sums.stream().flatMap(one -> more.stream().map(other -> Terms.add(one, other))));
         }
         return sums;
