@@ -124,7 +124,7 @@ public final class Branches {
         int none = groups.least() - 1;
         long effort = 0;
         for (int n = groups.least(); n <= largest && effort < BUDGET; n++) {
-            SearchResult search = prover.satisfiable(name, there, n);
+            SearchResult search = prover.anyModel(name, there, n);
             effort += search.effort();
             if (search instanceof SearchResult.Found) {
                 return Optional.empty();

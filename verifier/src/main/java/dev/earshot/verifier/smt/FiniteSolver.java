@@ -73,8 +73,19 @@ final class FiniteSolver {
         return new FiniteSolver(z3, true, 2 * QUICK);
     }
 
-    /** A structure of n processes in which the hypotheses hold and the goal does not. */
+    /**
+     * A structure of n processes in which the hypotheses hold and the goal does not. Stand-ins for large bounds widen each key
+     * to some 70 values, which few searches can afford. So collections are searched among small integers, and near the bounds only with one process.
+     */
     SearchResult refute(Sequent sequent, int n, long units) {
+        return Optional.of(sequent)
+                .filter(FiniteSolver::hasKeys)
+                .flatMap(it -> refuteWithinBounds(it, n, Math.max(1, units / GUESSING)))
+                .filter(it -> it instanceof SearchResult.Found || n > 1)
+                .orElseGet(() -> refuteWithStandIns(sequent, n, units));
+    }
+
+    private SearchResult refuteWithStandIns(Sequent sequent, int n, long units) {
         LargeConstantSubstitutes standIns = LargeConstantSubstitutes.of(sequent);
         long effort = 0;
         try {
@@ -109,9 +120,28 @@ final class FiniteSolver {
     SearchResult refuteAmongSmallFirst(Sequent sequent, int n, long units, long ifHard) {
         Optional<SearchResult> amongSmall = withinBounds(sequent, small -> refuteLikelyValid(small, n, units, ifHard));
         return amongSmall
-                .filter(it -> it instanceof SearchResult.Found || isHard(it, units))
+                .filter(it -> it instanceof SearchResult.Found || isHard(it, units) || (n > 1 && hasKeys(sequent)))
                 .orElseGet(() -> refuteLikelyValid(sequent, n, units, ifHard)
                         .after(amongSmall.map(SearchResult::effort).orElse(0L)));
+    }
+
+    /**
+     * As {@link #refuteLikelyValid}, for a sequent that has a proof. Its collections are searched among small integers alone.
+     */
+    SearchResult refuteProved(Sequent sequent, int n, long units, long ifHard) {
+        return Optional.of(sequent)
+                .filter(FiniteSolver::hasKeys)
+                .flatMap(it -> withinBounds(
+                        it,
+                        small -> refuteLikelyValid(
+                                small, n, Math.max(1, 2 * units / GUESSING), Math.max(1, ifHard / GUESSING))))
+                .orElseGet(() -> refuteLikelyValid(sequent, n, units, ifHard));
+    }
+
+    /** Whether the sequent speaks of a list, or of a collection with integer keys. */
+    static boolean hasKeys(Sequent sequent) {
+        return sequent.functions().stream()
+                .anyMatch(it -> it.parameters().size() > 1 && it.parameters().contains(Sort.INT));
     }
 
     private static Optional<SearchResult> withinBounds(
@@ -141,7 +171,9 @@ final class FiniteSolver {
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units, long ifHard) {
         LargeConstantSubstitutes standIns = LargeConstantSubstitutes.of(sequent);
         long share = (standIns.isEmpty() ? units : units / GUESSING) / QUICK;
-        if (share == 0) {
+        if (share == 0
+                || (hasKeys(sequent)
+                        && LargeConstantSubstitutes.withoutFarBounds(sequent).isPresent())) {
             return refute(sequent, n, units);
         }
         Searched quick;

@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -47,6 +47,9 @@ public final class Prover {
     private static final int LOOK = 4;
     /** How much larger groups are searched where the hypotheses exclude the smaller ones. */
     private static final int FURTHER = 2;
+
+    /** A group that takes more than this fraction of the budget is the last that can be searched in full. */
+    private static final int COSTLY = 40;
 
     private final Settings settings;
     private final Z3 z3;
@@ -145,27 +148,59 @@ public final class Prover {
      * @return the result for each sequent
      */
     public List<SmallGroups> searched(List<Sequent> alike, int least) {
-        return searched(alike, least, any -> true);
+        List<SmallGroups> all =
+                alike.stream().map(each -> new SmallGroups(each, least)).toList();
+        for (int n = least; n <= largestChecked(least); n++) {
+            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n);
+        }
+        return all;
     }
 
     /**
-     * The same for sequents that have proofs. Every group is searched for all of them together. Where that gives up, only
-     * those are searched alone whose smaller groups were covered: the others would give up again.
+     * The same for sequents that have proofs. Every group is searched for all of them together. The effort multiplies with
+     * each process, so after a costly group the larger ones get a brief look. With collections they get none, since
+     * writing the formulas out is then most of the cost.
      *
      * @hidden
      */
     @Internal
     public List<SmallGroups> searchedAfterProofs(List<Sequent> alike, int least) {
-        return searched(alike, least, small -> !small.hasGapUpTo(small.next() - 1));
-    }
-
-    private List<SmallGroups> searched(List<Sequent> alike, int least, Predicate<SmallGroups> isRetriedAlone) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
+        Sequent together = together(all);
+        boolean isCostly = false;
         for (int n = least; n <= largestChecked(least); n++) {
-            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n, isRetriedAlone);
+            long units = isCostly ? brief() : settings.finite().perCheck();
+            SearchResult search = isCostly && FiniteSolver.hasKeys(together)
+                    ? new SearchResult.GaveUp("a smaller group was too costly", 0)
+                    : finite.takingAnyStructure().refuteProved(together, n, units, Math.max(1, units / BRIEF));
+            traced("small-together", together.name() + " and " + (all.size() - 1) + " more", n, search);
+            if (search instanceof SearchResult.Found found) {
+                return all.stream().map(each -> overruled(each, found)).toList();
+            }
+            for (SmallGroups each : all) {
+                each.spend(search.effort() / all.size());
+                each.found(n, search);
+            }
+            isCostly |= search.effort() > units / COSTLY;
         }
         return all;
+    }
+
+    /** A sequent that the common counterexample refutes keeps it. The others are searched on their own. */
+    private SmallGroups overruled(SmallGroups small, SearchResult.Found search) {
+        Structure structure = search.structure();
+        if (ProofSearch.isSeen(small.sequent().goal().formula(), structure)) {
+            return screened(small.sequent(), small.least());
+        }
+        small.found(structure.n(), search);
+        return small;
+    }
+
+    private static Sequent together(List<SmallGroups> alike) {
+        List<Term> goals =
+                alike.stream().map(each -> each.sequent().goal().formula()).toList();
+        return alike.get(0).sequent().withGoal("all of " + goals.size(), Terms.and(goals));
     }
 
     /**
@@ -238,16 +273,13 @@ public final class Prover {
      * A search that is hard nearly always has nothing to find. So once one has used up its units, those that follow for
      * the same goals and n get only a brief look.
      */
-    private void search(List<SmallGroups> alike, int n, Predicate<SmallGroups> isRetriedAlone) {
+    private void search(List<SmallGroups> alike, int n) {
         long units = settings.finite().perCheck();
         List<SmallGroups> open = alike;
         while (open.size() > 1) {
-            Sequent first = open.get(0).sequent();
-            List<Term> goals =
-                    open.stream().map(each -> each.sequent().goal().formula()).toList();
-            SearchResult search = finite.refuteLikelyValid(
-                    first.withGoal("all of " + goals.size(), Terms.and(goals)), n, units, brief());
-            traced("small-together", first.name() + " and " + (goals.size() - 1) + " more", n, search);
+            Sequent together = together(open);
+            SearchResult search = finite.refuteLikelyValid(together, n, units, brief());
+            traced("small-together", together.name() + " and " + (open.size() - 1) + " more", n, search);
             long share = search.effort() / open.size();
             open.forEach(each -> each.spend(share));
             if (search instanceof SearchResult.None) {
@@ -255,13 +287,7 @@ public final class Prover {
                 return;
             }
             if (!(search instanceof SearchResult.Found found)) {
-                for (SmallGroups each : open) {
-                    if (isRetriedAlone.test(each)) {
-                        searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units);
-                    } else {
-                        each.found(n, search);
-                    }
-                }
+                open.forEach(each -> searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units));
                 return;
             }
             // each gets a counterexample of its own, whatever else is asked at the same time
@@ -500,6 +526,18 @@ public final class Prover {
     }
 
     /**
+     * The same where nobody is shown the structure, so that the cheapest search will do.
+     *
+     * @hidden
+     */
+    @Internal
+    public SearchResult anyModel(String name, List<Labelled> hypotheses, int n) {
+        Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
+        long units = settings.finite().perCheck();
+        return traced("model", name, n, finite.forWitnesses().refuteAmongSmallFirst(never, n, units, units));
+    }
+
+    /**
      * Whether a structure of n processes was found in which the hypotheses hold. Nobody is shown it, so the cheapest search
      * will do.
      *
@@ -508,8 +546,8 @@ public final class Prover {
     @Internal
     public boolean hasWitness(List<Labelled> hypotheses, int n) {
         Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
-        SearchResult search = finite.forWitnesses()
-                .refuteLikelyValid(never, n, settings.finite().perCheck());
+        long units = settings.finite().perCheck();
+        SearchResult search = finite.forWitnesses().refuteAmongSmallFirst(never, n, units, units);
         return traced("witness", never.name(), n, search) instanceof SearchResult.Found;
     }
 

@@ -261,7 +261,7 @@ final class ShortAttempts {
         }
         return recalled.of(form).isPresent()
                 ? prover.screenedAgain(form.sequent(), least)
-                : prover.screened(form.sequent(), least);
+                : prover.searchedAfterProofs(List.of(form.sequent()), least).get(0);
     }
 
     private List<SmallGroups> searchTogether(List<Labelled> premises) {
