@@ -29,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * @param sorts those of the fields and the input
  * @param choices a cache for {@link World#choicesIn}
  * @param width over how many further integers variables range
+ * @param executesRounds false if only statements are compared
  */
 @NullMarked
 record ValidationCaseSettings(
@@ -39,7 +40,8 @@ record ValidationCaseSettings(
         List<List<Integer>> constrained,
         List<Sort> sorts,
         Map<Term, List<Function>> choices,
-        int width) {
+        int width,
+        boolean executesRounds) {
     /** Where no list or key of a state says more, variables range over one of these numbers of further integers. */
     private static final List<Integer> WIDTHS = List.of(0, 40, 300, 2_000);
 
@@ -60,7 +62,12 @@ record ValidationCaseSettings(
                 .distinct()
                 .toList();
         return new ValidationCaseSettings(
-                system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
+                system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0, true);
+    }
+
+    /** The same for cases in which no round is executed. */
+    ValidationCaseSettings forStatements() {
+        return new ValidationCaseSettings(system, written, aims, moments, constrained, sorts, choices, width, false);
     }
 
     /** Whether a state has functions of other things than one or two processes. */
@@ -84,8 +91,8 @@ record ValidationCaseSettings(
             return this;
         } catch (AssertionError difference) {
             for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {
-                ValidationCaseSettings wider =
-                        new ValidationCaseSettings(system, written, aims, moments, constrained, sorts, choices, more);
+                ValidationCaseSettings wider = new ValidationCaseSettings(
+                        system, written, aims, moments, constrained, sorts, choices, more, executesRounds);
                 try {
                     if (comparison.test(wider)) {
                         return wider;

@@ -62,9 +62,10 @@ final class ValueUniverse implements JavaValues.Filling {
         return n;
     }
 
+    /** Claims seldom build lists, and nest their quantifiers deeply. */
     @Override
-    public int width() {
-        return common.width();
+    public int spareIndices() {
+        return common.width() + (common.executesRounds() ? JavaValues.Filling.super.spareIndices() : 0);
     }
 
     @Override

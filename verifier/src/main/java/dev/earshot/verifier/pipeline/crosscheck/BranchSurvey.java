@@ -124,7 +124,7 @@ final class BranchSurvey {
     }
 
     private boolean isValidated(MiniatureProtocol miniature, ReadProtocol<?> like, CopyValidation.Runs runs) {
-        return CopyValidation.of(miniature, like, true, copy -> {
+        return CopyValidation.of(miniature, like, trace.hasLargeClaims(), copy -> {
                     copy.validate();
                     copy.run(runs);
                     return new Tried(miniature, copy.probes(), Map.of());
