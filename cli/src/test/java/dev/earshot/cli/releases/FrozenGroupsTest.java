@@ -3,8 +3,10 @@ package dev.earshot.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.protocols.Catalog;
+import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
@@ -24,9 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 class FrozenGroupsTest {
@@ -115,15 +116,18 @@ class FrozenGroupsTest {
         }
     }
 
-    /** Another compiler makes other class files. */
     @Test
-    @EnabledOnJre(JRE.JAVA_17)
-    void the_catalogue_has_the_fingerprints_that_its_journals_hold() throws IOException {
-        assertThat(Catalog.entries())
-                .extracting(entry ->
-                        entry.name() + " " + CodeIdentity.of(entry.type()).substring(0, 16))
-                .as("a journal opens only with the class files that wrote it, line numbers included")
-                .containsAll(Files.readAllLines(FrozenRelease.SECOND.file("fingerprints.txt")));
+    @Tag("medium")
+    void the_catalogue_greets_wire_1_with_its_released_fingerprints_whatever_its_class_files_are() throws IOException {
+        for (String line : Files.readAllLines(FrozenRelease.SECOND.file("fingerprints.txt"))) {
+            Entry entry = Catalog.find(line.substring(0, line.indexOf(' '))).orElseThrow();
+
+            Map<String, String> identity = Identity.of("g", 4, 1, entry.load(4, Map.of()), Integer.class)
+                    .entries();
+
+            assertThat(identity.get("text")).endsWith("fingerprint" + line.substring(line.indexOf(' ')) + ")");
+            assertThat(CodeIdentity.of(entry.type())).startsWith(identity.get("classes"));
+        }
     }
 
     private static Protocol<?> protocol(ClassLoader loader) throws ClassNotFoundException {

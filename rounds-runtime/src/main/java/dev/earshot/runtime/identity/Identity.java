@@ -58,8 +58,7 @@ public final class Identity {
         // these refuse the types that have no shape
         MessageCodec.of(protocol, values);
         Codec.ofInputs(protocol, values);
-        Map<String, String> entries =
-                LegacyIdentityText.entries(LegacyIdentityText.of(group, n, groups, protocol, values));
+        Map<String, String> entries = LegacyIdentityText.entriesOf(group, n, groups, protocol, values);
         Revision declared = protocol.type().getAnnotation(Revision.class);
         if (declared != null) {
             declare(declared, protocol.type(), entries);
