@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
@@ -26,10 +27,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies from the catalogue, the copy of Earshot in a project, and projects that exist already. */
 class NewProjectTest {
+    /** The algorithms whose copies have fewer invariants. */
+    private static final List<String> SHORT = List.of(
+            "LastVoting",
+            "ShortLastVoting",
+            "Paxos",
+            "ChandraToueg",
+            "NewAlgorithm",
+            "UniformVoting",
+            "CoordUniformVoting",
+            "SimplifiedCoordUniformVoting");
+
+    private static final List<String> GOALS =
+            List.of("agreement", "validity", "irrevocability", "one decides before another");
+
     private static final String VERSION = FixtureRepository.version();
 
     @TempDir
@@ -60,11 +76,16 @@ class NewProjectTest {
                 Protocol<?> original = Protocol.of(entry.type(), entry.defaults(4));
 
                 assertThat(copy.brokenConstraint(4)).as(entry.name()).isEmpty();
-                assertThat(copy.spec().claims())
-                        .extracting("name")
-                        .isEqualTo(original.spec().claims().stream()
-                                .map(claim -> claim.name())
+                assertThat(names(copy))
+                        .as(entry.name())
+                        .containsAll(names(original).stream()
+                                .filter(name -> !SHORT.contains(entry.name()) || GOALS.contains(name))
                                 .toList());
+                assertThat(copy.spec().terminations())
+                        .hasSameSizeAs(original.spec().terminations());
+                assertThat(copy.spec().assumptions())
+                        .hasSameSizeAs(original.spec().assumptions());
+                assertThat(behaviour(copy)).isNotNull().isEqualTo(behaviour(original));
             }
         }
     }
@@ -283,6 +304,42 @@ class NewProjectTest {
                 ".");
 
         assertThat(files(folder)).hasSize(3);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @FieldSource("SHORT")
+    void a_short_form_is_proved_without_inference(String name) throws IOException {
+        compiled(List.of(name)).close();
+
+        Ran verified = Ran.in(folder, "verify", "My" + name, "--classpath", "classes", "--no-infer");
+
+        assertThat(verified.exit()).as(verified.both()).isZero();
+    }
+
+    @Tag("slow")
+    @Test
+    void a_copy_of_last_voting_stays_proved_when_its_rounds_do_their_work_earlier() throws IOException {
+        Ran.in(folder, "new", "copy", "--from", "LastVoting");
+        String source = Files.readString(folder.resolve("copy/src/main/java/org/example/MyLastVoting.java"));
+        assertThat(source).containsOnlyOnce("commit = true;").containsOnlyOnce("ready = true;");
+        Javac.compiled(
+                folder,
+                "org.example.MyLastVoting",
+                source.replace("commit = true;", "commit = true; x = vote; ts = phase() + 1;")
+                        .replace("ready = true;", "ready = true; commit = false;"));
+
+        Ran verified = Ran.in(folder, "verify", "MyLastVoting", "--classpath", "classes", "--no-infer");
+
+        assertThat(verified.exit()).as(verified.both()).isZero();
+    }
+
+    private static List<String> names(Protocol<?> protocol) {
+        return protocol.spec().claims().stream().map(claim -> claim.name()).toList();
+    }
+
+    private static String behaviour(Protocol<?> protocol) {
+        return Identity.of("g", 4, 1, protocol, Integer.class).entries().get("behaviour-1");
     }
 
     private void refused(String message, String... arguments) {

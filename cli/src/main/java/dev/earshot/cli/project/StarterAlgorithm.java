@@ -50,7 +50,8 @@ record StarterAlgorithm(AlgorithmClassName names, Map<String, String> sources, O
         Map<String, String> renamed = new LinkedHashMap<>();
         Class<?> type = entry.type();
         for (String name = names.className(); isOfCatalogue(type); name += "Base") {
-            originals.put(type.getSimpleName(), new JavaSourceRenamer(artifacts.source(type)));
+            String source = StarterClaims.in(type.getSimpleName(), artifacts.source(type));
+            originals.put(type.getSimpleName(), new JavaSourceRenamer(source));
             renamed.put(type.getSimpleName(), name);
             type = type.getSuperclass();
         }
