@@ -27,13 +27,27 @@ import org.jspecify.annotations.NullMarked;
 public final class Watchdog {
     private static final String PROPERTY = "earshot.call.seconds";
     private static final long USUAL_SECONDS = 20;
+
+    /** Engines evaluate a claim thousands of times, so one range that takes so long cannot be afforded. */
+    private static final long RANGE_SECONDS = 2;
+
     private static final int SAMPLES_PER_SECOND = 4;
 
     /** @param frames those that all samples had in common, outermost first */
-    private record Suspect(List<StackTraceElement> frames, int samples) {}
+    private record Suspect(List<StackTraceElement> frames, int samples) {
+        /** Whether it stays in one {@code allMatch}, {@code anyMatch} or {@code noneMatch} over a range, within a quantifier of a claim. */
+        boolean isInRangeOfClaim() {
+            return frames.stream()
+                    .dropWhile(it -> !(it.getClassName().startsWith("dev.earshot.")
+                            && it.getClassName().contains(".Global")))
+                    .anyMatch(it -> it.getClassName().equals("java.util.stream.IntPipeline")
+                            && it.getMethodName().equals("forEachWithCancel"));
+        }
+    }
 
     private final Predicate<StackTraceElement> isAuthors;
     private final long seconds = Long.getLong(PROPERTY, USUAL_SECONDS);
+    private final long rangeSeconds = Long.getLong(PROPERTY, RANGE_SECONDS);
     private final ThreadGroup threads = new ThreadGroup("earshot-command");
     private Map<Thread, Suspect> suspects = Map.of();
     private long beats = Heartbeat.count();
@@ -104,7 +118,8 @@ public final class Watchdog {
         still.values().removeIf(suspect -> suspect.frames().stream().noneMatch(isAuthors));
         suspects = still;
         return still.values().stream()
-                .filter(suspect -> suspect.samples() / SAMPLES_PER_SECOND >= seconds)
+                .filter(suspect ->
+                        suspect.samples() / SAMPLES_PER_SECOND >= (suspect.isInRangeOfClaim() ? rangeSeconds : seconds))
                 .findAny();
     }
 
@@ -134,6 +149,12 @@ public final class Watchdog {
                 .filter(isAuthors)
                 .reduce((outer, inner) -> inner)
                 .orElseThrow();
+        if (suspect.isInRangeOfClaim()) {
+            return "a claim cannot be judged by executing it: the range at " + ProtocolException.place(innermost)
+                    + " has not ended for " + rangeSeconds
+                    + " s; end it at a number that stays small, such as a ballot, or raise the limit with the JVM option -D"
+                    + PROPERTY + "=SECONDS";
+        }
         return "the protocol's code has not returned for " + seconds + " s, at " + ProtocolException.place(innermost)
                 + "; check for an endless loop or wait, or raise the limit with the JVM option -D" + PROPERTY
                 + "=SECONDS";

@@ -404,6 +404,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     static String uncovered(Definedness broken) {
+        if (broken.kind() == Definedness.Kind.ENUMERATED) {
+            return " the search had only some of the integers of the range at " + broken.where();
+        }
         return " the code goes on with a value that proofs do not cover: " + broken.where() + " " + broken.what()
                 + " is false";
     }

@@ -39,7 +39,14 @@ public record Definedness(
         /** An integer overflows, and the code continues with the wrapped value. */
         IN_RANGE,
         /** The code may continue with a value that the logic lacks, such as a set that holds null. */
-        MODELLED
+        MODELLED,
+        /**
+         * A finite structure lacks some integers of a range, so it cannot judge the claim. The condition is true of the
+         * integers themselves, and is no obligation.
+         *
+         * @since 0.8.0
+         */
+        ENUMERATED
     }
 
     /** Copies the list. */

@@ -190,6 +190,7 @@ final class SystemPrinter {
     private static List<Definedness> distinct(GuidedClaim claim) {
         Map<String, Definedness> distinct = new LinkedHashMap<>();
         claim.at().forEach(at -> at.defined().forEach(each -> distinct.putIfAbsent(each.toString(), each)));
+        distinct.values().removeIf(each -> each.kind() == Definedness.Kind.ENUMERATED);
         return List.copyOf(distinct.values());
     }
 

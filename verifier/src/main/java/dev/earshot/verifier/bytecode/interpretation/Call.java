@@ -132,6 +132,11 @@ public record Call(
         machine.target.require(Definedness.Kind.MODELLED, holds, what, path, site, false);
     }
 
+    /** Notes what a finite structure must satisfy for the formula to have its true value there. */
+    public void noteEnumerated(Term holds, String what) {
+        machine.target.require(Definedness.Kind.ENUMERATED, holds, what, path, site, false);
+    }
+
     /** An argument that must not be null. */
     public Val nonNull(int index) {
         return machine.dereference(argument(index), name, this);

@@ -85,7 +85,7 @@ final class IntervalComprehensions {
         return Optional.empty();
     }
 
-    /** The interval over a variable for integers. The caller knows that it is no longer than the lists that exist. */
+    /** The interval over a variable for integers. Finite structures have its integers only if a list is as long. */
     static List<ElementComprehension> ofIntegers(Term start, Term end) {
         Var index = Var.fresh("i", Sort.INT);
         ElementOrder ascending = ElementOrder.BY_SENDER.sortedBy(List.of(new ElementOrder.Key(index, false)));

@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Lambdas;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.ElementComprehension;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -80,20 +82,39 @@ final class StreamMeanings {
     private final Method method;
     private final Val source;
 
+    /** Whether the source is the content of a {@link QuantifiedRange}, so that the next stage is one too. */
+    private final boolean isQuantified;
+
     private StreamMeanings(Call call, Method method) {
         this.call = call;
         this.method = method;
-        this.source = bounded(call, method, IteratorMeanings.take(call, call.argument(0)));
+        Val taken = bounded(call, method, IteratorMeanings.take(call, call.argument(0)));
+        if (taken instanceof Val.Opaque view && view.content() instanceof QuantifiedRange range) {
+            if (!QuantifiedRange.supports(call)) {
+                throw QuantifiedRange.refusal();
+            }
+            this.source = range.elements();
+            this.isQuantified = true;
+        } else {
+            this.source = taken;
+            this.isQuantified = false;
+        }
     }
 
-    /** A {@link FieldRange} as the indices of the list that the function of the call reads; any other source as it is. */
+    /** A {@link FieldRange} as the indices of the list that the function of the call reads, or else as a {@link QuantifiedRange}; any other source as it is. */
     private static Val bounded(Call call, Method method, Val source) {
         if (!(source instanceof Val.Opaque view && view.content() instanceof FieldRange range)) {
             return source;
         }
-        if (!APPLYING.contains(call.name())) {
-            throw range.refusal();
+        Optional<Val> indices = APPLYING.contains(call.name()) ? asIndices(call, method, range) : Optional.empty();
+        if (indices.isEmpty() && !QuantifiedRange.supports(call)) {
+            throw call.target().kind == Target.Kind.CLAIM ? QuantifiedRange.refusal() : range.refusal();
         }
+        return indices.orElseGet(
+                () -> IterationSources.view(Iterable.class, QuantifiedRange.of(call, range.from(), range.to())));
+    }
+
+    private static Optional<Val> asIndices(Call call, Method method, FieldRange range) {
         Var index = Var.fresh("i", Sort.INT);
         Boxing function = new Boxing(method.getParameterTypes()[0], call.nonNull(1));
         return IndexedPrefix.of(
@@ -101,8 +122,7 @@ final class StreamMeanings {
                         index,
                         range.from(),
                         path -> function.apply(call.apart().on(path), List.of(Val.of(index, Integer.class))))
-                .map(prefix -> new Val.Sequence(prefix.between(call, range.from(), range.to())))
-                .orElseThrow(range::refusal);
+                .map(prefix -> new Val.Sequence(prefix.between(call, range.from(), range.to())));
     }
 
     /** A static method that makes a stream. */
@@ -191,7 +211,7 @@ final class StreamMeanings {
 
     private Val operate() {
         return switch (call.name()) {
-            case "boxed", "sequential", "iterator" -> IteratorMeanings.open(call, method.getReturnType(), source);
+            case "boxed", "sequential", "iterator" -> next(source);
             case "filter" ->
                 each((inner, result, element) ->
                         List.of(ElementComprehension.of(inner.term(result, Sort.BOOL), element)));
@@ -292,10 +312,15 @@ final class StreamMeanings {
                 return List.of(ElementComprehension.of(Literal.TRUE, Val.Poison.WORD));
             }
         };
+        return next(IterationSources.view(Iterable.class, isSorted() ? new Sorted(elements) : elements));
+    }
+
+    /** The stream that this call returns. */
+    private Val next(Val elements) {
         return IteratorMeanings.open(
                 call,
                 method.getReturnType(),
-                IterationSources.view(Iterable.class, isSorted() ? new Sorted(elements) : elements));
+                isQuantified ? IterationSources.view(Iterable.class, new QuantifiedRange(elements)) : elements);
     }
 
     /** Whether the result of this stage is {@link Sorted}. */

@@ -232,6 +232,7 @@ public final class ResultProofs {
 
     private static Term sideConditions(At at) {
         return Terms.and(at.defined().stream()
+                .filter(each -> each.kind() != Definedness.Kind.ENUMERATED)
                 .map(Definedness::closed)
                 .filter(condition -> !Tautology.isFound(condition, CASES))
                 .toList());
