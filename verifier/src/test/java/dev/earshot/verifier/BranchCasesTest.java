@@ -86,7 +86,8 @@ class BranchCasesTest {
                 system.enforced(),
                 system.claims(),
                 system.terminations(),
-                system.sequencing());
+                system.sequencing(),
+                system.counters());
     }
 
     private static Term confused(Term part, String compared) {

@@ -135,7 +135,8 @@ class FormsTest {
                 PROVED.enforced(),
                 PROVED.claims(),
                 PROVED.terminations(),
-                PROVED.sequencing());
+                PROVED.sequencing(),
+                PROVED.counters());
     }
 
     /** Being heard of is taken for granted where it is asked within what is compared with a number. */

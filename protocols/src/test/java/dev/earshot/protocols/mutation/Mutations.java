@@ -254,7 +254,8 @@ final class Mutations {
                 system.enforced(),
                 system.claims(),
                 system.terminations(),
-                system.sequencing());
+                system.sequencing(),
+                system.counters());
         // parts that differ in their bound variables only are printed alike
         String unique = name;
         for (int i = 2;

@@ -128,7 +128,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 claims.claims(),
                 claims.terminations(),
                 SequentialCompositionFacts.of(
-                        model.order().opening(), model.order().perPhase(), handover.operations));
+                        model.order().opening(), model.order().perPhase(), handover.operations),
+                machine.counters.found(model));
     }
 
     /** A constant of one process must be the same in the next one that is made. */

@@ -109,7 +109,8 @@ public final class ComposedObligations {
                 consistent(rounds, step, single),
                 single.origin(),
                 List.of(),
-                single.link()));
+                single.link(),
+                single.isOfUnreadCounter()));
         Sequent sequent = ranged.alternatives().get(0);
         Sequent once = new Sequent(sequent.name(), rounds.distinct(sequent.hypotheses()), goal);
         List<Labelled> complete = new ArrayList<>(once.hypotheses());

@@ -17,6 +17,7 @@ import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tautology;
+import dev.earshot.verifier.transition.UnreadCounters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ final class DefinednessObligations {
     private final IntegerRangePremises integers;
     private final BiConsumer<ProofObligation, Optional<String>> out;
     private final PartProofReuse reuse;
+    private final UnreadCounters counters;
     /** The part that has proved the claim whose operations are being added, if any. */
     private Optional<String> proving = Optional.empty();
 
@@ -55,6 +57,7 @@ final class DefinednessObligations {
         this.premises = premises;
         this.integers = integers;
         this.out = out;
+        this.counters = UnreadCounters.outsideClaims(system);
         this.reuse = new PartProofReuse(system);
         system.rounds().forEach(round -> round.operatorsOfSend().forEach(it -> ofSend.add(it.function())));
     }
@@ -205,29 +208,31 @@ final class DefinednessObligations {
     }
 
     private void add(OperationOrigin origin, String owner, Definedness each, int round, List<Labelled> known) {
-        if (each.closed().equals(Literal.TRUE)) {
+        if (each.closed().equals(Literal.TRUE) || each.kind() == Definedness.Kind.ENUMERATED) {
             return;
         }
         Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;
         String name = origin.code(owner) + (each.isInRange() ? " does not overflow at " : " is defined at ")
                 + each.where() + ": " + each.what();
-        Term goal = (origin == OperationOrigin.GIVEN ? each : integers.inBegunRounds(round, each)).closed();
+        Term condition = (origin == OperationOrigin.GIVEN ? each : integers.inBegunRounds(round, each)).closed();
+        Term goal = each.isInRange() && !counters.covers(each) ? counters.leftOutOf(condition) : condition;
         Sequent sequent = origin.stage().isAfter(Stage.INITIAL_STATE)
                 ? premises.sequent(name, known, each.what(), goal)
                 : new Sequent(name, known, new Labelled(each.what(), goal));
         requireInOrder(origin.stage(), sequent);
 
+        ProofObligation obligation = integers.withRanges(new ProofObligation(
+                kind,
+                Obligations.DEFINEDNESS,
+                name,
+                each.where(),
+                round,
+                List.of(sequent),
+                sequent.hypotheses(),
+                origin,
+                List.of()));
         out.accept(
-                integers.withRanges(new ProofObligation(
-                        kind,
-                        Obligations.DEFINEDNESS,
-                        name,
-                        each.where(),
-                        round,
-                        List.of(sequent),
-                        sequent.hypotheses(),
-                        origin,
-                        List.of())),
+                counters.covers(each) ? obligation.ofUnreadCounter() : obligation,
                 // what the logic can express, such as the length of an array, may differ in the part's own reading
                 each.kind() == Definedness.Kind.MODELLED
                         ? Optional.empty()

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ranges the ranges of integers among its hypotheses. They are not among the consistent premises, since their
  *     constants blind the search for a group that satisfies these; but they may contradict them.
  * @param link the good round of its termination whose claim it proves, counted from 0; absent for other obligations
+ * @param isOfUnreadCounter whether it excludes the overflow of a field that nothing else reads
  *
  * @hidden
  */
@@ -32,12 +33,14 @@ public record ProofObligation(
         List<Labelled> consistent,
         OperationOrigin origin,
         List<Labelled> ranges,
-        OptionalInt link) {
+        OptionalInt link,
+        boolean isOfUnreadCounter) {
 
     /** Whether every claim about all runs depends on it. */
     public boolean isFoundation() {
         return switch (kind) {
-            case INITIAL, KEPT, DEFINED, IN_RANGE -> true;
+            case INITIAL, KEPT, DEFINED -> true;
+            case IN_RANGE -> !isOfUnreadCounter;
             case FOLLOWS, STEP, LINK, ENFORCED, POSSIBLE -> false;
         };
     }
@@ -68,16 +71,32 @@ public record ProofObligation(
             List<Labelled> consistent,
             OperationOrigin origin,
             List<Labelled> ranges) {
-        this(kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.empty());
+        this(kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.empty(), false);
     }
 
     ProofObligation ofLink(int number) {
         return new ProofObligation(
-                kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.of(number));
+                kind,
+                claim,
+                name,
+                where,
+                round,
+                alternatives,
+                consistent,
+                origin,
+                ranges,
+                OptionalInt.of(number),
+                false);
+    }
+
+    ProofObligation ofUnreadCounter() {
+        return new ProofObligation(
+                kind, claim, name, where, round, alternatives, consistent, origin, ranges, link, true);
     }
 
     ProofObligation with(String unique, List<Sequent> sequents, List<Labelled> added) {
-        return new ProofObligation(kind, claim, unique, where, round, sequents, consistent, origin, added, link);
+        return new ProofObligation(
+                kind, claim, unique, where, round, sequents, consistent, origin, added, link, isOfUnreadCounter);
     }
 
     /** The obligation as a released record. */

@@ -237,7 +237,8 @@ public final class Presence {
                 simplified.enforced(),
                 simplified.claims(),
                 simplified.terminations(),
-                simplified.sequencing());
+                simplified.sequencing(),
+                simplified.counters());
     }
 
     /**
@@ -360,7 +361,8 @@ public final class Presence {
                 changed.enforced(),
                 changed.claims(),
                 changed.terminations(),
-                changed.sequencing());
+                changed.sequencing(),
+                changed.counters());
     }
 
     /** Simplifies by the facts, and notes which were of use. */

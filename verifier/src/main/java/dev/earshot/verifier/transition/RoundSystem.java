@@ -42,7 +42,11 @@ public record RoundSystem(
         Optional<Enforced> enforced,
         List<GuidedClaim> claims,
         List<GoodRoundChain> terminations,
-        SequentialCompositionFacts sequencing) {
+        SequentialCompositionFacts sequencing,
+        UnreadCounters counters) {
+    /** What the released view has no components for. */
+    record Attached(SequentialCompositionFacts sequencing, UnreadCounters counters) {}
+
     /** Copies the lists. */
     public RoundSystem {
         variables = List.copyOf(variables);
@@ -79,7 +83,8 @@ public record RoundSystem(
                 enforced,
                 claims,
                 terminations,
-                sequencing.with(proved));
+                sequencing.with(proved),
+                counters);
     }
 
     /** The system as a released record. */
@@ -90,7 +95,7 @@ public record RoundSystem(
                 parameters,
                 GuidedClaim.views(constraints),
                 initial,
-                RecordAttachment.attach(rounds, sequencing),
+                RecordAttachment.attach(rounds, new Attached(sequencing, counters)),
                 GuidedClaim.views(presence),
                 GuidedClaim.views(assumptions),
                 enforced,
@@ -156,7 +161,8 @@ public record RoundSystem(
                 enforced,
                 claims,
                 terminations,
-                sequencing);
+                sequencing,
+                counters);
     }
 
     private RoundSystem claiming(Predicate<GuidedClaim> claimed, List<GoodRoundChain> terminating) {
@@ -177,7 +183,8 @@ public record RoundSystem(
                 enforced,
                 claimed,
                 terminating,
-                sequencing);
+                sequencing,
+                counters);
     }
 
     /** Whether a claim, an assumption, a constraint or a witness speaks of the function. */
@@ -299,7 +306,8 @@ public record RoundSystem(
                         it.unenforceable())),
                 mapped(claims, change),
                 terminations.stream().map(it -> it.map(change)).toList(),
-                sequencing.with(List.of()));
+                sequencing.with(List.of()),
+                counters);
     }
 
     private static List<GuidedClaim> mapped(List<GuidedClaim> claims, UnaryOperator<Term> change) {

@@ -125,6 +125,9 @@ public record TransitionSystem(
      */
     @Internal
     public RoundSystem model() {
+        RoundSystem.Attached attached = RecordAttachment.of(rounds, RoundSystem.Attached.class)
+                .orElseGet(() -> new RoundSystem.Attached(
+                        SequentialCompositionFacts.of(0, rounds.size(), List.of()), UnreadCounters.NONE));
         return new RoundSystem(
                 name,
                 variables,
@@ -137,7 +140,7 @@ public record TransitionSystem(
                 enforced,
                 GuidedClaim.models(claims),
                 terminations.stream().map(GoodRoundChain::of).toList(),
-                RecordAttachment.of(rounds, SequentialCompositionFacts.class)
-                        .orElseGet(() -> SequentialCompositionFacts.of(0, rounds.size(), List.of())));
+                attached.sequencing(),
+                attached.counters());
     }
 }

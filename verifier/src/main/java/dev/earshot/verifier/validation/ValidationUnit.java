@@ -67,7 +67,8 @@ public record ValidationUnit(String name, OptionalInt round, RoundSystem read, R
                 system.terminations().stream()
                         .filter(it -> name.equals(Optional.of(it.name())))
                         .toList(),
-                system.sequencing());
+                system.sequencing(),
+                system.counters());
     }
 
     private static List<GuidedClaim> named(List<GuidedClaim> all, Optional<String> name) {

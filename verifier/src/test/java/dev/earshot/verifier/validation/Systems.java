@@ -60,6 +60,7 @@ final class Systems {
                 of.enforced(),
                 claims,
                 of.terminations(),
-                of.sequencing());
+                of.sequencing(),
+                of.counters());
     }
 }

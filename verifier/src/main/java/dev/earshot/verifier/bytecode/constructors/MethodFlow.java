@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.constructors;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
+import dev.earshot.verifier.bytecode.flow.StackEffect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

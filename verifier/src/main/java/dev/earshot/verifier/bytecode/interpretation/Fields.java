@@ -142,6 +142,7 @@ final class Fields {
                     machine.target.require(each.kind(), each.closed(), each.what(), step.path(), step.site(), false);
                 }
             }
+            machine.counters.noteRead(instruction);
             return machine.model.read(process, field, step.frame().heap);
         }
         if (target instanceof Val.Allocated allocated) {

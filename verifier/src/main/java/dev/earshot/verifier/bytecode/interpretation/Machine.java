@@ -36,6 +36,8 @@ public final class Machine {
     public final Refusals refusals;
     public final Constants constants;
     public final TraceRecorder recorder = new TraceRecorder();
+
+    public final UnreadCounterFinder counters = new UnreadCounterFinder();
     public Reproducible reproducible;
     /** What is being read at the moment. */
     public Target target;

@@ -38,7 +38,9 @@ final class OpenClaims {
 
     void afterProofs(Map<ProofObligation, ObligationReport> open) {
         failed = open;
-        isInDoubt = open.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants());
+        isInDoubt = open.keySet().stream()
+                .filter(each -> !each.isOfUnreadCounter())
+                .anyMatch(each -> each.isFoundation() || each.restsOnInvariants());
     }
 
     /** Whether a run may explain a missing proof; none shows that a condition is impossible, or not enforced. */

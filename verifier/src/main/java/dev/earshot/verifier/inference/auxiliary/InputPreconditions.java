@@ -70,7 +70,8 @@ final class InputPreconditions {
                 system.enforced(),
                 system.claims(),
                 system.terminations(),
-                system.sequencing());
+                system.sequencing(),
+                system.counters());
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.results.ToldRunSearch;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
@@ -73,7 +74,9 @@ public record ProvedClaims(List<String> names, Extent extent) {
             return new ProvedClaims(List.of(), Extent.NOTHING);
         }
         boolean mayThrow = verdicts.stream()
-                .anyMatch(claim -> claim.name().equals(Obligations.DEFINEDNESS) && !proved.contains(claim.name()));
+                        .anyMatch(
+                                claim -> claim.name().equals(Obligations.DEFINEDNESS) && !proved.contains(claim.name()))
+                && !decisions.areProved(ProofObligation::isFoundation);
         return mayThrow
                 ? new ProvedClaims(List.of(), Extent.ASSUMPTIONS)
                 : all(system, decisions).orElseGet(() -> of(proved));

@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.constructors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.flow.StackEffect;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -34,7 +34,8 @@ class ModelTest {
                 it.enforced(),
                 new ArrayList<>(it.claims()),
                 it.terminations(),
-                sequencing);
+                sequencing,
+                it.counters());
     }
 
     private List<String> obligations(RoundSystem system) {

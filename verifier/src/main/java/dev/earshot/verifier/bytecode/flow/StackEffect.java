@@ -1,4 +1,4 @@
-package dev.earshot.verifier.bytecode.constructors;
+package dev.earshot.verifier.bytecode.flow;
 
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -13,8 +13,8 @@ import org.objectweb.asm.tree.MultiANewArrayInsnNode;
  * The words that an instruction takes from the operand stack and puts on it (The Java Virtual Machine Specification,
  * 6.5). A {@code long} or {@code double} is two words.
  */
-record StackEffect(int taken, int given) {
-    static StackEffect of(AbstractInsnNode instruction) {
+public record StackEffect(int taken, int given) {
+    public static StackEffect of(AbstractInsnNode instruction) {
         int opcode = instruction.getOpcode();
         if (instruction instanceof MethodInsnNode call) {
             return ofCall(call.desc, opcode != Opcodes.INVOKESTATIC);

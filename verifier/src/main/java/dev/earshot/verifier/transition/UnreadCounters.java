@@ -1,0 +1,70 @@
+package dev.earshot.verifier.transition;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.SequentialCompositionFacts.Site;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The operations that add to a field which nothing else reads, such as a count of lost messages.
+ *
+ * <p>If one overflows, the relation is wrong about that field after the round, and about nothing else. An obligation
+ * assumes of the field only that it fits its type, which it still does. So proofs do not rest on these operations, unless
+ * an invariant speaks of the field.
+ *
+ * @param byOperation the field to which each adds
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record UnreadCounters(Map<Site, Function> byOperation) {
+    public static final UnreadCounters NONE = new UnreadCounters(Map.of());
+
+    /** Copies the map. */
+    public UnreadCounters {
+        byOperation = Collections.unmodifiableMap(new LinkedHashMap<>(byOperation));
+    }
+
+    /** Those of the system of which no auxiliary or inferred invariant speaks either. */
+    public static UnreadCounters outsideClaims(RoundSystem system) {
+        Map<Site, Function> rest = new LinkedHashMap<>(system.counters().byOperation);
+        List<GuidedClaim> claims = new ArrayList<>(system.presence());
+        claims.addAll(system.claims());
+        system.terminations().forEach(chain -> chain.links().forEach(link -> claims.add(link.reached())));
+        rest.values().removeIf(field -> claims.stream().anyMatch(claim -> speaksOf(claim, field)));
+        return new UnreadCounters(rest);
+    }
+
+    private static boolean speaksOf(GuidedClaim claim, Function field) {
+        List<Function> tenses =
+                Stream.of(Tense.values()).map(it -> it.of(field)).toList();
+        return claim.at().stream().anyMatch(at -> !Collections.disjoint(Rewriting.functions(at.formula()), tenses));
+    }
+
+    /** Whether the condition is that such an operation does not overflow. */
+    public boolean covers(Definedness operation) {
+        return operation.isInRange() && byOperation.containsKey(Site.of(operation));
+    }
+
+    /**
+     * The condition of another operation, with 0 for each counter. It has them only in its premise that all fields fit their types,
+     * which is false in a composed phase after an overflow.
+     */
+    public Term leftOutOf(Term condition) {
+        return byOperation.isEmpty()
+                ? condition
+                : Rewriting.replace(
+                        condition,
+                        (function, at) ->
+                                byOperation.containsValue(function) ? Terms.integer(0) : Terms.apply(function, at));
+    }
+}
