@@ -1,10 +1,13 @@
 package dev.earshot.verifier.inference.auxiliary;
 
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.inference.auxiliary.UpperBoundEstimator.Policy;
 import dev.earshot.verifier.obligation.StateCell;
 import dev.earshot.verifier.transition.CodePlace;
@@ -141,7 +144,15 @@ final class InvariantGuesser {
         return found.guidance().using().isPresent()
                 && found.at().stream().noneMatch(at -> AliveCountInvariants.countsAlive(at.formula()))
                 && found.at().stream()
-                        .anyMatch(at -> Rewriting.contains(at.formula(), part -> part.sort() == Sort.INT));
+                        .anyMatch(at -> Rewriting.contains(at.formula(), InvariantGuesser::isBoundOnState));
+    }
+
+    /** The range of an index, as in "every element is set", is no such bound. */
+    private static boolean isBoundOnState(Term part) {
+        return part instanceof Apply test
+                && (test.is(Operator.LE) || test.is(Operator.LT) || test.is(Operator.EQ))
+                && test.argument(0).sort() == Sort.INT
+                && test.arguments().stream().noneMatch(Var.class::isInstance);
     }
 
     /** What guesses about a cell say at the start of a round. */
