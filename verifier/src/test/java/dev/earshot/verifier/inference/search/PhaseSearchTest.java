@@ -28,6 +28,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -169,7 +170,9 @@ class PhaseSearchTest {
         Settings usual = Settings.USUAL;
         Settings weaker = new Settings(
                 usual.attempts().stream()
-                        .filter(it -> it.tier() != Tier.QUORUMS)
+                        .map(it -> it.tier() == Tier.QUORUMS
+                                ? new Settings.Attempt(it.tier(), new Effort(1, 1), it.seed())
+                                : it)
                         .toList(),
                 usual.finite(),
                 usual.nMin(),
