@@ -354,7 +354,8 @@ public final class Prover {
             boolean isHarder = strategy.stage() != stage && !strategy.stage().isShort();
             stage = strategy.stage();
             if (isHarder && !mayGoOn.getAsBoolean()) {
-                cut = "other open claims have used up the budget";
+                // before the last stage there have been long attempts, whose failure is the reason
+                cut = stage == Stage.LONG ? "other open claims have used up the budget" : "";
                 break;
             }
             if (isHarder) {
