@@ -63,6 +63,15 @@ enum QuorumArguments {
                     lt(mul(3, count(Q, a(Q))), n()), forAll(Q, implies(a(Q), lt(apply(Function.POSITION, Q), bound))));
         }
     },
+    A_BALLOT_THAT_GROWS_BY_N_KEEPS_ITS_OWNER {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term ballot = field("major", Sort.INT, LEADER);
+            return of(
+                    eq(apply(Function.IN_TURN, sub(add(ballot, n()), k)), LEADER),
+                    eq(apply(Function.IN_TURN, ballot), LEADER));
+        }
+    },
     THREE_SETS_MEET {
         @Override
         Sequent weakerBy(Term k) {

@@ -12,6 +12,7 @@ import dev.earshot.verifier.reduction.schemes.Instance;
 import dev.earshot.verifier.reduction.schemes.NamedBinder;
 import dev.earshot.verifier.reduction.schemes.Scheme;
 import dev.earshot.verifier.reduction.schemes.Schemes;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,9 @@ final class Justification {
     private final Set<Reason> followed = new HashSet<>();
     private final Set<Term> reached = new HashSet<>();
     private final Set<Term> quantified = new HashSet<>();
+
+    /** The numbers whose turn is among the reasons. */
+    private final List<Term> turns = new ArrayList<>();
 
     Justification(Problem problem, GroundInstances instances, Valuation valuation, Agenda agenda) {
         this.problem = problem;
@@ -223,6 +227,9 @@ final class Justification {
         }
         Ancestry ancestry = instances.ancestry(use);
         universals.admit(use);
+        if (use.is(Function.IN_TURN)) {
+            compareTurns(use.argument(0));
+        }
         int cost = ancestry.cost()
                 + (use.sort() == Sort.PID || problem.definitions.hasEquation(use.symbol()) ? 0 : ancestry.surcharge());
         for (Definitions.Definition definition : problem.definitions.of(use.symbol())) {
@@ -244,6 +251,19 @@ final class Justification {
                 });
             }
         }
+    }
+
+    /** A ballot that grows by n keeps its owner. A model knows that only once it has been wrong about it. */
+    private void compareTurns(Term number) {
+        for (Term earlier : turns) {
+            boolean isLater = valuation.of(earlier) <= valuation.of(number);
+            Instance distance = new Instance(
+                    problem.schemes.distance(), isLater ? List.of(earlier, number) : List.of(number, earlier));
+            if (valuation.of(distance.formula()) == 0) {
+                need(distance);
+            }
+        }
+        turns.add(number);
     }
 
     /** Justifies the instance, or asks for it. */

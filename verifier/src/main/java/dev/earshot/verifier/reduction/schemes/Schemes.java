@@ -282,6 +282,18 @@ public final class Schemes {
         });
     }
 
+    /** How far apart the turns of two numbers are, if the second is larger by at most n. The variables are those numbers. */
+    public Scheme distance() {
+        return once("distance", List.of(), () -> {
+            Var from = Var.fresh("i", Sort.INT);
+            Var to = Var.fresh("k", Sort.INT);
+            return ofRing(
+                    List.of(from, to),
+                    RingPositionLemma.distance(from, to),
+                    eq(apply(Function.IN_TURN, from), apply(Function.IN_TURN, to)));
+        });
+    }
+
     /** How many processes have a position below k, which has no variables. */
     public Scheme prefix(Term k) {
         return ofRing(List.of(), RingPositionLemma.prefix(k), k);
