@@ -215,7 +215,9 @@ final class DefinednessObligations {
         String name = origin.code(owner) + (each.isInRange() ? " does not overflow at " : " is defined at ")
                 + each.where() + ": " + each.what();
         Term condition = (origin == OperationOrigin.GIVEN ? each : integers.inBegunRounds(round, each)).closed();
-        Term goal = each.isInRange() && !counters.covers(each) ? counters.leftOutOf(condition) : condition;
+        Term goal = each.isInRange() && !system.counters().covers(each)
+                ? system.counters().leftOutOf(condition)
+                : condition;
         Sequent sequent = origin.stage().isAfter(Stage.INITIAL_STATE)
                 ? premises.sequent(name, known, each.what(), goal)
                 : new Sequent(name, known, new Labelled(each.what(), goal));

@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.transition.UnreadCounters;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What is true of the integers in every run: each is of its Java type, and n, the parameters and the round are within
  * {@link Limits}. Large constants blind the search for counterexamples, so a sequent gets such a fact only if it has a
- * constant as large already.
+ * constant as large already. {@link UnreadCounters} get none.
  */
 @NullMarked
 final class IntegerRangePremises {
@@ -43,7 +44,10 @@ final class IntegerRangePremises {
 
     IntegerRangePremises(RoundSystem system) {
         this.roundsPerPhase = system.places().perPhase();
-        addTypes(StateCell.ofState(system));
+
+        addTypes(StateCell.ofState(system).stream()
+                .filter(cell -> !system.counters().has(cell.function()))
+                .toList());
         system.initial().input().ifPresent(input -> addTypes(StateCell.of(input)));
         system.rounds().forEach(round -> addTypes(StateCell.ofArrivals(round)));
         addLimit(Function.N, 1, Limits.PROCESSES);

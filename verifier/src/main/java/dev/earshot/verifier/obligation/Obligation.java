@@ -86,6 +86,7 @@ public record Obligation(
                 consistent,
                 made.map(ProofObligation::origin).orElse(OperationOrigin.STATEMENT),
                 made.map(ProofObligation::ranges).orElse(List.of()),
-                made.map(ProofObligation::link).orElse(OptionalInt.empty()));
+                made.map(ProofObligation::link).orElse(OptionalInt.empty()),
+                made.filter(ProofObligation::isOfUnreadCounter).isPresent());
     }
 }

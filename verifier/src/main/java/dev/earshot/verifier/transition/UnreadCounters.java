@@ -17,11 +17,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The operations that add to a field which nothing else reads, such as a count of lost messages.
  *
- * <p>If one overflows, the relation is wrong about that field after the round, and about nothing else. An obligation
- * assumes of the field only that it fits its type, which it still does. So proofs do not rest on these operations, unless
- * an invariant speaks of the field.
+ * <p>The relation describes the program in which these fields are unbounded integers, and that agrees with the real one on all
+ * other fields. So proofs do not rest on these operations, provided that none assumes that such a field fits its type, and
+ * no invariant speaks of it.
  *
- * @param byOperation the field to which each adds
+ * @param byOperation the field to which each adds; it has all operations on these fields
  * @hidden
  */
 @Internal
@@ -50,21 +50,23 @@ public record UnreadCounters(Map<Site, Function> byOperation) {
         return claim.at().stream().anyMatch(at -> !Collections.disjoint(Rewriting.functions(at.formula()), tenses));
     }
 
+    /** Whether the field is such a counter. */
+    public boolean has(Function field) {
+        return byOperation.containsValue(field);
+    }
+
     /** Whether the condition is that such an operation does not overflow. */
     public boolean covers(Definedness operation) {
         return operation.isInRange() && byOperation.containsKey(Site.of(operation));
     }
 
     /**
-     * The condition of another operation, with 0 for each counter. It has them only in its premise that all fields fit their types,
-     * which is false in a composed phase after an overflow.
+     * The condition of another operation, with 0 for each counter. It has them only in its premise that all fields fit their types.
      */
     public Term leftOutOf(Term condition) {
         return byOperation.isEmpty()
                 ? condition
                 : Rewriting.replace(
-                        condition,
-                        (function, at) ->
-                                byOperation.containsValue(function) ? Terms.integer(0) : Terms.apply(function, at));
+                        condition, (function, at) -> has(function) ? Terms.integer(0) : Terms.apply(function, at));
     }
 }

@@ -101,6 +101,57 @@ class UnreadCountersTest {
         }
     }
 
+    /** Both sums are too long to be quoted, and stand on one line, so their obligations have one name. */
+    static final class OnOneLine extends Counting {
+        @Override
+        void count(Mailbox<Integer> in) {
+            int k = 30 * in.size() + (in.has(id()) ? 1 : 0) + (in.has(left()) ? 2 : 0) + (in.has(right()) ? 4 : 0);
+            if (bad) {
+                lost--;
+                other--;
+            }
+            for (int i = 0; i < 1; lost += k, other += k) {
+                i++;
+            }
+        }
+    }
+
+    /** The large constant in the second round calls for the ranges of all fields, and the sum before it fits no int. */
+    static final class AcrossRounds extends Counting {
+        boolean hit;
+
+        @Override
+        protected void init(Integer input) {
+            lost = input;
+            other = input;
+        }
+
+        @Override
+        void count(Mailbox<Integer> in) {
+            hit = phase() == 5000;
+            if (hit) {
+                lost += 2_000_000_000;
+                lost += 2_000_000_000;
+                lost += 2_000_000_000;
+            }
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Step(), new Judge());
+        }
+
+        final class Judge extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                bad = hit && other < Integer.MAX_VALUE;
+            }
+        }
+    }
+
     private static <P extends Counting> Report verified(Supplier<P> maker, Condition<P> claim) {
         return new Verifier(ToyBudget.options(), Progress.none(), Reader.create(), ProofStore.none())
                 .inferring(true)
@@ -131,7 +182,18 @@ class UnreadCountersTest {
     }
 
     @Test
-    void so_does_one_that_a_claim_reads() {
+    void no_later_round_assumes_that_the_counter_fits_its_type() {
+        assertThat(verdict(verified(AcrossRounds::new, p -> !p.bad)))
+                .isInstanceOfAny(Verdict.Unknown.class, Verdict.NotInductive.class);
+    }
+
+    @Test
+    void two_sums_with_one_name_keep_their_obligations() {
+        assertThat(verified(OnOneLine::new, p -> !p.bad).exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void a_counter_that_a_claim_reads_holds_back_that_claim() {
         assertThat(verdict(verified(Unread::new, p -> p.lost >= 0))).isInstanceOf(Verdict.Given.class);
     }
 }

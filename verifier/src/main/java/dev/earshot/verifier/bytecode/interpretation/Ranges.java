@@ -179,7 +179,7 @@ public final class Ranges {
         Term stays = Terms.and(Terms.le(literal(shown.low()), result), Terms.le(result, literal(shown.high())));
         Term holds = Terms.implies(Terms.and(List.copyOf(given)), stays);
         String what = text(result) + " stays within " + type;
-        machine.counters.noteOperation(site, what, result);
+        machine.counters.noteOperation(site, what, result, operands);
         machine.target.require(Definedness.Kind.IN_RANGE, holds, what, path, site, false);
     }
 

@@ -9,8 +9,10 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.SequentialCompositionFacts;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.UnreadCounters;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -23,8 +25,8 @@ public final class UnreadCounterFinder {
     /** The names of the fields whose value goes anywhere but back into the field. */
     private final Set<String> used = new HashSet<>();
 
-    /** By operation that may overflow, the functions that its result has had each time. */
-    private final Map<SequentialCompositionFacts.Site, Set<Function>> operands = new LinkedHashMap<>();
+    /** By operation that may overflow, the functions in its operands and its result, for each time that it was read. Two operations on one line may share a site. */
+    private final Map<SequentialCompositionFacts.Site, List<Set<Function>>> operations = new LinkedHashMap<>();
 
     void noteRead(FieldInsnNode read) {
         if (!used.contains(read.name) && !FieldAccumulation.startsAt(read)) {
@@ -32,13 +34,15 @@ public final class UnreadCounterFinder {
         }
     }
 
-    void noteOperation(Site at, String what, Term result) {
+    void noteOperation(Site at, String what, Term result, List<Term> operands) {
         Site shown = at.visible();
-        Set<Function> functions = Rewriting.functions(result);
-        operands.computeIfAbsent(
+        Set<Function> functions = new HashSet<>(Rewriting.functions(result));
+        operands.forEach(operand -> functions.addAll(Rewriting.functions(operand)));
+        operations
+                .computeIfAbsent(
                         new SequentialCompositionFacts.Site(shown.place(), shown.callerPlaces(), what + at.inherited()),
-                        any -> new HashSet<>(functions))
-                .retainAll(functions);
+                        any -> new ArrayList<>())
+                .add(functions);
     }
 
     /** The counters, once all code is read. A sequence has none, since its parts may share a class. */
@@ -49,13 +53,16 @@ public final class UnreadCounterFinder {
         Map<SequentialCompositionFacts.Site, Function> counters = new LinkedHashMap<>();
         for (StateVariable field : model.variables()) {
             if (!used.contains(field.name()) && field.layout() instanceof Layout.Plain plain) {
-                operands.forEach((operation, functions) -> {
-                    if (functions.contains(plain.function())) {
-                        counters.put(operation, plain.function());
-                    }
-                });
+                operationsOn(plain.function()).forEach(operation -> counters.put(operation, plain.function()));
             }
         }
         return new UnreadCounters(counters);
+    }
+
+    /** All operations on the field; none if one of them cannot be told from an operation on something else. */
+    private Set<SequentialCompositionFacts.Site> operationsOn(Function field) {
+        Map<SequentialCompositionFacts.Site, List<Set<Function>>> own = new LinkedHashMap<>(operations);
+        own.values().removeIf(readings -> readings.stream().noneMatch(it -> it.contains(field)));
+        return own.values().stream().flatMap(List::stream).allMatch(it -> it.contains(field)) ? own.keySet() : Set.of();
     }
 }
