@@ -10,8 +10,8 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +35,10 @@ final class WitnessOrder {
     /** Each puts the process of an enclosing formula in the place of {@link #process}, with the arguments of that use. */
     private final List<Map<Var, Term>> identifications = new ArrayList<>();
 
-    /** What the comparisons read, in the order of their first occurrence, equations included. */
+    /** What the equations read. A key that is tested for a tie precedes those that are not. */
     private final Set<Set<Function>> precedence = new LinkedHashSet<>();
 
-    private final Map<Set<Function>, Key> keys = new HashMap<>();
+    private final Map<Set<Function>, Key> keys = new LinkedHashMap<>();
     private final Set<Term> seen = new HashSet<>();
 
     private WitnessOrder(NamedBinder some, BinderNames names) {
@@ -56,6 +56,7 @@ final class WitnessOrder {
         }
         WitnessOrder order = new WitnessOrder(some, names);
         order.collect(some.body());
+        order.precedence.addAll(order.keys.keySet());
         return order.precedence.stream()
                 .map(order.keys::get)
                 .filter(Objects::nonNull)
@@ -85,8 +86,9 @@ final class WitnessOrder {
         if (apply.is(Operator.AND) || apply.is(Operator.OR) || apply.is(Operator.ITE)) {
             apply.arguments().forEach(it -> collect(isNegated ? Terms.not(it) : it));
         } else if ((apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE)) && isOfOneKey(apply)) {
-            precedence.add(Rewriting.functions(apply));
-            if (!apply.is(Operator.EQ)) {
+            if (apply.is(Operator.EQ)) {
+                precedence.add(Rewriting.functions(apply));
+            } else {
                 keys.putIfAbsent(Rewriting.functions(apply), key(apply, isNegated));
             }
         }
