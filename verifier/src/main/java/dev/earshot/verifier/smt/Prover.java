@@ -8,7 +8,6 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
@@ -48,7 +47,7 @@ public final class Prover {
     /** How much larger groups are searched where the hypotheses exclude the smaller ones. */
     private static final int FURTHER = 2;
 
-    /** A group that takes more than this fraction of the budget is the last that can be searched in full. */
+    /** A search that gives up after this fraction of the budget was too hard, and has not only skipped large integers. */
     private static final int COSTLY = 40;
 
     private final Settings settings;
@@ -158,7 +157,7 @@ public final class Prover {
 
     /**
      * The same for sequents that have proofs. Every group is searched for all of them together. The effort multiplies with
-     * each process, so after a costly group the larger ones get a brief look. With collections they get none, since
+     * each process, so after a group that is too hard the larger ones get a brief look. With collections they get none, since
      * writing the formulas out is then most of the cost.
      *
      * @hidden
@@ -167,6 +166,20 @@ public final class Prover {
     public List<SmallGroups> searchedAfterProofs(List<Sequent> alike, int least) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
+        // a goal with a large constant would cut the search for the others short
+        all.stream().collect(Collectors.partitioningBy(Prover::hasLargeGoal)).values().stream()
+                .filter(part -> !part.isEmpty())
+                .forEach(part -> searchProved(part, least));
+        return all;
+    }
+
+    private static boolean hasLargeGoal(SmallGroups small) {
+        return !LargeConstantSubstitutes.of(
+                        new Sequent("goal", List.of(), small.sequent().goal()))
+                .isEmpty();
+    }
+
+    private void searchProved(List<SmallGroups> all, int least) {
         Sequent together = together(all);
         boolean isCostly = false;
         for (int n = least; n <= largestChecked(least); n++) {
@@ -176,25 +189,23 @@ public final class Prover {
                     : finite.takingAnyStructure().refuteProved(together, n, units, Math.max(1, units / BRIEF));
             traced("small-together", together.name() + " and " + (all.size() - 1) + " more", n, search);
             if (search instanceof SearchResult.Found found) {
-                return all.stream().map(each -> overruled(each, found)).toList();
+                all.forEach(each -> overrule(each, found));
+                return;
             }
             for (SmallGroups each : all) {
                 each.spend(search.effort() / all.size());
                 each.found(n, search);
             }
-            isCostly |= search.effort() > units / COSTLY;
+            isCostly |= search instanceof SearchResult.GaveUp && search.effort() > units / COSTLY;
         }
-        return all;
     }
 
     /** A sequent that the common counterexample refutes keeps it. The others are searched on their own. */
-    private SmallGroups overruled(SmallGroups small, SearchResult.Found search) {
-        Structure structure = search.structure();
-        if (ProofSearch.isSeen(small.sequent().goal().formula(), structure)) {
-            return screened(small.sequent(), small.least());
+    private void overrule(SmallGroups small, SearchResult.Found common) {
+        if (ProofSearch.isSeen(Terms.not(small.sequent().goal().formula()), common.structure())) {
+            small.found(common.structure().n(), common);
         }
-        small.found(structure.n(), search);
-        return small;
+        screen(small);
     }
 
     private static Sequent together(List<SmallGroups> alike) {
@@ -211,11 +222,18 @@ public final class Prover {
     @Internal
     public SmallGroups screened(Sequent sequent, int least) {
         SmallGroups small = new SmallGroups(sequent, least);
-        FiniteSolver solver = finite.takingAnyStructure();
-        for (int n = least; n <= largestChecked(least) && small.refuted().isEmpty(); n++) {
-            searchAlone(solver, small, n, settings.finite().perCheck());
-        }
+        screen(small);
         return small;
+    }
+
+    private void screen(SmallGroups small) {
+        while (small.next() <= largestChecked(small.least()) && small.refuted().isEmpty()) {
+            searchAlone(
+                    finite.takingAnyStructure(),
+                    small,
+                    small.next(),
+                    settings.finite().perCheck());
+        }
     }
 
     /**
