@@ -52,7 +52,7 @@ public final class ConjectureGenerator {
             }
             votes.ballots(value);
             originsInSubgroups(list, value);
-            owners(list, value);
+
             turns(list, value);
         }
         hints.conditions.forEach(condition -> consequences(list, condition));
@@ -61,20 +61,6 @@ public final class ConjectureGenerator {
         hints.choices.forEach(votes::elections);
         list.begin(ConjectureFamily.KEYED_LOCKS);
         grammar.keyedLocks.forEach(lock -> quorums(list, List.of(Test.present(lock.outcome())), Test.of(lock.test())));
-        return list.clauses();
-    }
-
-    /** Candidates for the end of a good round: all pass a test, or the coordinator does, or all hold one value. */
-    public List<CandidateClause> achievements() {
-        ConjectureList list = new ConjectureList(grammar);
-        list.begin(ConjectureFamily.ACHIEVEMENTS);
-        for (Test condition : hints.conditions) {
-            list.implies(List.of(), condition);
-            hints.leaders.forEach(leader -> list.implies(List.of(leader), condition));
-        }
-        for (Slot value : hints.values) {
-            list.implies(value.isKey() ? List.of(Test.present(value)) : List.of(), Test.held(value, value));
-        }
         return list.clauses();
     }
 
@@ -195,19 +181,6 @@ public final class ConjectureGenerator {
             list.implies(List.of(hasLed, alive), Test.same(value, value));
             list.implies(List.of(hasLed, alive, alive.ofQ()), Test.same(value, value));
         }
-    }
-
-    /** What is in the place of a process is the value of that process. */
-    private void owners(ConjectureList list, Slot element) {
-        list.begin(ConjectureFamily.OWNERS);
-        int some = grammar.thresholds.indexOf(PredicateMiner.SOME);
-        grammar.spaces.stream()
-                .filter(space -> space.isSpokenBy(element.term()))
-                .flatMap(space -> grammar.slots.owns(space, Q).stream())
-                .forEach(owns -> alike(element)
-                        .forEach(source -> list.implies(
-                                List.of(Test.present(element)),
-                                list.quorum(some, Test.of(owns), Test.held(element, source)))));
     }
 
     private void quorums(ConjectureList list, List<Test> premises, Test member) {

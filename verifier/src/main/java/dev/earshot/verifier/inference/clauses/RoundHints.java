@@ -347,22 +347,6 @@ final class RoundHints {
                 .toList();
     }
 
-    /** The fields that may tell at which key or index of this collection a process is working. */
-    List<Slot> instancesOf(Slot element) {
-        boolean isIndexed = element.keys().size() == 1
-                && !element.isKey()
-                && element.keys().get(0) instanceof Var key
-                && key.sort() == Sort.INT;
-        return numbers.stream()
-                .filter(it -> isIndexed
-                        && it.keys().isEmpty()
-                        && !it.isLast()
-                        && it.tieBreak().isEmpty())
-                .filter(it -> !grammar.landmarks.kinds.areApart(
-                        it.term(), element.keys().get(0)))
-                .toList();
-    }
-
     /** The numbers by which messages with the value may be chosen. */
     List<Slot> ranksOf(Slot value) {
         return numbers.stream()

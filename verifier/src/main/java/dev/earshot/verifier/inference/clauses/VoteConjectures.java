@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * The conjectures about votes. A vote is a value with a number, its ballot: two fields, two components of a record, or
  * an entry of a map from ballots.
  *
- * <p>For example, a round that sends {@code (x, ts)} and takes the message with the largest {@code ts} suggests that
- * equal timestamps go with equal values. With a guard {@code 2 * size > n}, it also suggests the lock: if p holds another
+ * <p>For example, a round that sends {@code (x, ts)} and takes the message with the largest {@code ts} under a guard
+ * {@code 2 * size > n} suggests the lock: if p holds another
  * x than q decided, more than n/2 processes have a larger timestamp than p.
  */
 final class VoteConjectures {
@@ -93,16 +93,6 @@ final class VoteConjectures {
                 list.implies(List.of(holds.not(), holds.ofQ()), later);
             });
         }
-        if (ballot.keys().size() < chosen.keys().size()) {
-            list.begin(ConjectureFamily.LOG_LOCKS);
-            // one ballot is for a whole log, and the log of p may end before the entry
-            List<Integer> has = List.of(list.surely(Test.same(chosen, value)));
-            List<Test> ranked = with(settled, Test.present(ballot));
-            for (int threshold : hints.thresholds(later)) {
-                list.add(ranked, has, List.of(list.quorum(threshold, Test.ALWAYS, later)));
-                list.add(ranked, has, List.of(ahead(threshold, value, chosen, ballot)));
-            }
-        }
         waysToDecide(value, condition, chosen, ballot, differs);
         list.begin(ConjectureFamily.OFFER_LOCKS);
         for (Offer offer : hints.isClaimed(value) ? offers(new Vote(chosen, ballot)) : List.<Offer>of()) {
@@ -118,35 +108,6 @@ final class VoteConjectures {
                 hints.quorums(list, Test.below(offer.ballot(), ballot))
                         .forEach(quorum -> list.add(with(settled, offer.isMade()), has, List.of(quorum)));
             }
-        }
-        if (chosen.keys().isEmpty() && ballot.keys().isEmpty()) {
-            hints.instancesOf(value).stream()
-                    .filter(it -> !it.term().equals(ballot.term()))
-                    .forEach(instance -> instanceLock(value, settled, chosen, ballot, instance));
-        }
-    }
-
-    /**
-     * The fields hold a vote for one instance at a time, and a collection the outcomes of all. Who has left an instance casts no
-     * further vote in it, and so counts for the lock like one with a later vote.
-     */
-    private void instanceLock(Slot outcome, List<Test> settled, Slot chosen, Slot ballot, Slot instance) {
-        list.begin(ConjectureFamily.INSTANCE_LOCKS);
-        Term key = outcome.keys().get(0);
-        Test isAt = Test.of(Terms.eq(key, instance.term()));
-        int hasLeft = list.surely(Test.of(Terms.lt(key, instance.term())).ofQ());
-        int isThere = list.surely(isAt.ofQ());
-        for (int threshold : hints.thresholds(later(ballot))) {
-            list.implies(
-                    settled,
-                    new Count.Quorum(
-                            threshold,
-                            hasLeft,
-                            isThere,
-                            list.surely(hints.hasMoved(ballot).ofQ())));
-            list.implies(
-                    with(settled, isAt, Test.same(chosen, outcome).not()),
-                    new Count.Quorum(threshold, hasLeft, isThere, list.surely(later(ballot))));
         }
     }
 
@@ -206,37 +167,11 @@ final class VoteConjectures {
 
     /** What holds of a vote, whether or not anybody has decided. */
     void ballots(Slot value) {
-        list.begin(ConjectureFamily.BALLOTS);
-        for (Slot rank : hints.ranksOf(value)) {
-            list.implies(List.of(Test.same(rank, rank)), Test.same(value, value));
-        }
         for (Slot ballot : hints.ballotsOf(value)) {
-            Test voted = hints.hasMoved(ballot);
-            list.begin(ConjectureFamily.BALLOTS);
-            // a ballot that tells whether there is a vote is tested in place of the value
-            list.implies(List.of(voted), Test.present(value));
-            list.implies(List.of(Test.present(value)), voted);
-            oneValue(value, ballot);
             promises(value, ballot);
             if (hints.isSent(value)) {
-                shared(value, ballot);
-                offered(new Vote(value, ballot));
-            }
-        }
-    }
 
-    private void oneValue(Slot value, Slot ballot) {
-        list.begin(ConjectureFamily.ONE_VALUE);
-        Test voted = hints.hasMoved(ballot);
-        if (value.isKey() && ballot.isKey()) {
-            list.implies(
-                    List.of(voted), Test.of(StateSlots.conflict(ballot, value)).not());
-        }
-        for (Slot other : hints.values) {
-            if (other.term().sort().equals(value.term().sort())) {
-                for (Slot its : hints.ballotsOf(other)) {
-                    list.implies(List.of(voted, inUse(its).ofQ(), Test.same(ballot, its)), Test.same(value, other));
-                }
+                offered(new Vote(value, ballot));
             }
         }
     }
@@ -305,22 +240,7 @@ final class VoteConjectures {
             }
             promisesOf(vote.ballot())
                     .forEach(promised -> quorums(List.of(offer.isMade()), Test.atMost(offer.ballot(), promised)));
-            if (!offer.value().keys().isEmpty()) {
-                soleLeader(offer, cast);
-            }
         }
-    }
-
-    /** A leader fills further slots without asking again. So no other has its ballot, and it knows every vote in it. */
-    private void soleLeader(Offer offer, Offer cast) {
-        list.begin(ConjectureFamily.SOLE_LEADER);
-        list.implies(
-                List.of(offer.isMade(), offer.isMade().ofQ(), Test.same(offer.ballot(), offer.ballot())),
-                Test.of(Terms.eq(ClauseGrammar.P, ClauseGrammar.Q)));
-        list.add(
-                List.of(offer.isMade(), cast.isMade().ofQ(), Test.same(offer.ballot(), cast.ballot())),
-                List.of(list.surely(Test.same(offer.value(), cast.value()))),
-                List.of());
     }
 
     /** That q has a vote for another value than p, in the same ballot or a later one. */
@@ -328,38 +248,6 @@ final class VoteConjectures {
         return ballot.isKey()
                 ? List.of(Test.of(StateSlots.overruled(ballot, value)))
                 : List.of(Test.atMost(ballot, ballot), Test.same(value, value).not());
-    }
-
-    /** A vote that a quorum shares may be decided at any time, so it is locked already. */
-    private void shared(Slot value, Slot ballot) {
-        list.begin(ConjectureFamily.SHARED_VOTES);
-        Test voted = hints.hasMoved(ballot);
-        Test agrees = Test.held(value, value);
-        for (int threshold : hints.thresholds(agrees)) {
-            for (Test range : hints.ranges) {
-                Count unshared = noQuorum(threshold, range, asRecent(ballot), agrees);
-                list.implies(with(overruled(value, ballot), voted), unshared);
-                list.implies(List.of(Test.present(value), later(ballot), agrees.not()), unshared);
-                // so is a first vote that is kept in a field of its own
-                for (Slot first : sentLike(value)) {
-                    Test holds = Test.held(first, first);
-                    list.implies(
-                            List.of(
-                                    inUse(first),
-                                    voted.ofQ(),
-                                    Test.same(first, value).not()),
-                            noQuorum(threshold, range, holds, holds));
-                }
-            }
-        }
-    }
-
-    private Count noQuorum(int threshold, Test range, Test one, Test other) {
-        return new Count.NoQuorum(
-                threshold,
-                list.ifPresent((range.equals(Test.ALWAYS) ? one : range).not()),
-                list.ifPresent(one.not()),
-                list.ifPresent(other.not()));
     }
 
     /**

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clauses that have become lemmas, and those among them that need no search: the basics and the conjectures. */
@@ -174,7 +173,7 @@ final class LemmaPool {
 
     /** The conjectures that exclude the state and no sample. Most are never needed, and so are never tested. */
     List<CandidateLemma> conjecturesAgainst(List<LiteralValuation> state, int point) {
-        List<CandidateClause> untested = untestedConjectures.computeIfAbsent(point, this::conjectures);
+        List<CandidateClause> untested = untestedConjectures.computeIfAbsent(point, any -> conjectures());
         Map<Boolean, List<CandidateClause>> excluding =
                 untested.stream().collect(Collectors.partitioningBy(it -> it.excludes(state)));
         untestedConjectures.put(point, excluding.getOrDefault(false, List.of()));
@@ -191,7 +190,7 @@ final class LemmaPool {
      * @param symbols of which an exception may speak
      */
     List<CandidateLemma> exceptionsAgainst(List<LiteralValuation> state, int point, Set<Function> symbols) {
-        List<CandidateClause> all = conjectures(point);
+        List<CandidateClause> all = conjectures();
         budget.spend(all.size() / 4);
         BitSet literals = grammar.relatedOver(symbols);
         ClauseExceptions mending = exceptions.computeIfAbsent(
@@ -210,14 +209,11 @@ final class LemmaPool {
         return lemma;
     }
 
-    private List<CandidateClause> conjectures(int point) {
+    private List<CandidateClause> conjectures() {
         if (invariants == null) {
             invariants = generator.invariants();
         }
-        return points.isGap(point)
-                ? Stream.concat(generator.achievements().stream(), invariants.stream())
-                        .toList()
-                : invariants;
+        return invariants;
     }
 
     /** The cheapest first. */

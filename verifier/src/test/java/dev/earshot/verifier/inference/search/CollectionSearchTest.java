@@ -65,8 +65,8 @@ class CollectionSearchTest {
 
     @Tag("medium")
     @Test
-    void who_has_left_an_instance_counts_for_its_lock() {
-        assertProvedBy(RepeatedVoting.class, "(instance = k and ts > p.ts)");
+    void votes_for_one_instance_after_another_are_locked() {
+        assertProvedBy(RepeatedVoting.class, "more than n/2 have");
     }
 
     @Tag("heavy")
