@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # How long an author who states invariants waits for a proof or the next step.
-# Called by benchmarks/run answers [cold] [edits]; timing.sh has the settings. BASELINE names the launcher of the release whose
+# Called by benchmarks/run answers [cold] [edits] [proofs] [copies]; timing.sh has the settings. BASELINE names the launcher of the release whose
 # `verify LastVoting --no-cache` is the unit, by default that of .ci/previous-release.
 set -euo pipefail
 # shellcheck source=benchmarks/timing.sh
@@ -100,12 +100,38 @@ edits() {
   done
 }
 
+# The whole report on each example of docs/proofs.md, with three seeds of the solver.
+proofs() {
+  local name seed
+  printf '| example | seed 0 | seed 1 | seed 2 |\n|---|--:|--:|--:|\n'
+  for name in Synod MultiPaxos ViewstampedReplication Raft; do
+    javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "docs/examples/$name.java"
+    printf '| %s |' "$name"
+    for seed in 0 1 2; do
+      timed limited "$this" verify "examples.$name" --classpath "$work/classes" --no-cache --out "$work/out" --solver-seed "$seed"
+      printf ' %s, %s |' "$verdict" "$(in_units "$cpu")"
+    done
+    echo
+  done
+}
+
+# The whole report on each edited copy of the catalogue.
+copies() {
+  local source
+  printf '| input | answer | until the report |\n|---|---|--:|\n'
+  for source in $(corpus_sources edited-copies); do
+    javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "$source"
+    timed limited "$this" verify "$(class_of "$source")" --classpath "$work/classes" --no-cache --out "$work/out"
+    printf '| %s | %s | %s |\n' "$source" "$verdict" "$(in_units "$cpu")"
+  done
+}
+
 export XDG_CACHE_HOME=$work/cache
 inductive=(leader-based/inductive/Synod registers/inductive/AbdRegister logs/inductive/ViewstampedReplication)
 step='this step breaks it'
 closed=': none of '
 mkfifo "$work/progress"
-prepare 100
+prepare 200
 "$baseline" list >/dev/null
 unit=$(for _ in 1 2 3; do
   timed "$baseline" verify LastVoting --no-cache --out "$work/out"
@@ -113,11 +139,11 @@ unit=$(for _ in 1 2 3; do
 done | sort -n | sed -n 2p)
 
 printf 'The unit is %.1f CPU s.\n\n' "$unit"
-[ $# -gt 0 ] || set -- cold edits
+[ $# -gt 0 ] || set -- cold edits proofs copies
 for part; do
   case $part in
-    cold | edits) "$part" ;;
-    *) echo "error: '$part' is neither cold nor edits" >&2 && exit 3 ;;
+    cold | edits | proofs | copies) "$part" ;;
+    *) echo "error: '$part' is none of cold, edits, proofs and copies" >&2 && exit 3 ;;
   esac
   echo
 done
