@@ -118,16 +118,21 @@ final class FalseObligationAdviser {
             }
         }
         Sequent mended = open.assuming(needed);
-        String result = trials.proves(mended)
-                ? "then this obligation is proved"
-                : "then no counterexample is found in small groups";
+        boolean isProved = trials.proves(mended);
+        // where small groups are too hard to search, nothing says that all premises would do
+        boolean isUntested = !isProved && needed.equals(leftOut) && !trials.holds(mended);
+        String result = isProved ? "then this obligation is proved" : "then no counterexample is found in small groups";
         Example example = open.example(
                 model.structure(),
                 Example.Source.MODEL,
                 "a counterexample of the solver that satisfies only what using(…) names");
         return new SuggestedStep(
                         "the proof needs more than using(…) allows it",
-                        "add " + AdviceFormatting.arguments(names) + " to " + open.proof() + ".using(…); " + result)
+                        isUntested
+                                ? "remove " + open.proof()
+                                        + ".using(…), to get a proof or a counterexample from all invariants and lemmas"
+                                : "add " + AdviceFormatting.arguments(names) + " to " + open.proof() + ".using(…); "
+                                        + result)
                 .of(Cause.CLAIM, Optional.of(example))
                 .because(ProofAdviser.RESTRICTED);
     }
