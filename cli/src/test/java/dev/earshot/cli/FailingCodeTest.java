@@ -111,6 +111,26 @@ class FailingCodeTest {
         return Ran.in(folder, args.toArray(String[]::new));
     }
 
+    @Tag("slow")
+    @Test
+    void a_range_that_does_not_end_is_said_to_be_unjudged() throws IOException {
+        Path ranging = Javac.compiled(
+                folder.resolve("ranging"),
+                "Failing",
+                SOURCE.replace(
+                        "at(\"claim\")",
+                        "g.forAll(q -> java.util.stream.IntStream.range(0, 9).allMatch(i -> at(\"claim\")))"));
+        System.setProperty("failing", "loop claim");
+
+        Ran ran = Ran.in(folder, "sample", "Failing", "--n", "2", "--classpath", ranging.toString());
+
+        assertThat(ran.err().replaceAll("Failing.java:\\d+", "LINE"))
+                .isEqualTo("error: a claim cannot be judged by executing it: the range at LINE has not ended for 2 s;"
+                        + " end it at a number that stays small, such as a ballot, or raise the limit with the JVM option"
+                        + " -Dearshot.call.seconds=SECONDS\n");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
     @Tag("heavy")
     @Test
     void code_that_does_not_return_ends_the_command_with_its_line() {

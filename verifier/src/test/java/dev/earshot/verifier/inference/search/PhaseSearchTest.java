@@ -171,7 +171,7 @@ class PhaseSearchTest {
         Settings weaker = new Settings(
                 usual.attempts().stream()
                         .map(it -> it.tier() == Tier.QUORUMS
-                                ? new Settings.Attempt(it.tier(), new Effort(1, 1), it.seed())
+                                ? new Settings.Attempt(it.tier(), new Effort(70_000, 70_000), it.seed())
                                 : it)
                         .toList(),
                 usual.finite(),
