@@ -72,6 +72,16 @@ enum QuorumArguments {
                     eq(apply(Function.IN_TURN, ballot), LEADER));
         }
     },
+    ALL_WHO_ARE_HEARD_BUT_THE_LEADER_ACKNOWLEDGE {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term acknowledgements = count(Q, and(heard(LEADER, Q), a(Q), not(eq(Q, LEADER))));
+            return of(
+                    lt(n(), mul(2, add(acknowledgements, integer(1)))),
+                    isMajority(heard(LEADER, Q), k),
+                    forAll(Q, a(Q)));
+        }
+    },
     THREE_SETS_MEET {
         @Override
         Sequent weakerBy(Term k) {

@@ -203,10 +203,7 @@ public final class Schemes {
     }
 
     private Scheme newOverlap(List<Side> sides, int points, int depth) {
-        List<List<Var>> parameters = sides.stream()
-                .map(side ->
-                        side.count().parameters().stream().map(Var::renewed).toList())
-                .toList();
+        List<List<Var>> parameters = renewedParameters(sides);
         List<Var> singles =
                 Stream.generate(() -> Var.fresh("p", Sort.PID)).limit(points).toList();
         List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), singles.stream())
@@ -224,7 +221,54 @@ public final class Schemes {
         }
         singles.forEach(point -> memberships.add(new Vote(eq(common, point), 1)));
         Term matrix = or(le(total, mul(depth - 1, n())), atLeast(depth, memberships));
-        return new Scheme("large sets meet", variables, matrix, common, it -> {
+        return new Scheme(
+                "large sets meet", variables, matrix, common, counting(sides, parameters, common, depth, -1, singles));
+    }
+
+    /**
+     * Sides that share more members than there are points share one that is none of them. The variables are the parameters of each count,
+     * and then the points.
+     */
+    public Scheme another(List<Side> sides, int points) {
+        return once("another", key(sides, points, sides.size()).of(), () -> newAnother(sides, points));
+    }
+
+    private Scheme newAnother(List<Side> sides, int points) {
+        List<List<Var>> parameters = renewedParameters(sides);
+        List<Var> known =
+                Stream.generate(() -> Var.fresh("p", Sort.PID)).limit(points).toList();
+        List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), known.stream())
+                .toList();
+        Function function = names.fresh("another", variables, Sort.PID, Role.SKOLEM);
+        overlaps.put(function, sides);
+        Term another = apply(function, List.<Term>copyOf(variables));
+        Term shared = mul(1 - sides.size(), n());
+        List<Term> conditions = new ArrayList<>();
+        for (int i = 0; i < sides.size(); i++) {
+            Side side = sides.get(i);
+            shared = add(shared, size(side, apply(side.count().name(), List.<Term>copyOf(parameters.get(i)))));
+            conditions.add(member(side, joined(parameters.get(i), List.of(another))));
+        }
+        known.forEach(point -> conditions.add(not(eq(another, point))));
+        return new Scheme(
+                "another member",
+                variables,
+                or(le(shared, integer(points)), and(conditions)),
+                another,
+                counting(sides, parameters, another, sides.size(), 1, known));
+    }
+
+    private static List<List<Var>> renewedParameters(List<Side> sides) {
+        return sides.stream()
+                .map(side ->
+                        side.count().parameters().stream().map(Var::renewed).toList())
+                .toList();
+    }
+
+    /** Derives by the rule Count that the head is in so many of the sides. The weight of a point is -1 if it counts as a set, and 1 if it is avoided. */
+    private static Scheme.Rules counting(
+            List<Side> sides, List<List<Var>> parameters, Term head, int depth, int weight, List<Var> points) {
+        return it -> {
             List<DerivedFact> facts = new ArrayList<>();
             Term room = mul(depth - 1, n());
             for (int i = 0; i < sides.size(); i++) {
@@ -232,38 +276,11 @@ public final class Schemes {
                 Map<Var, Term> renamed = Instance.substitution(count.parameters(), parameters.get(i));
                 Term size = size(sides.get(i), Rewriting.substitute(count.binder(), renamed));
                 room = sub(room, mul(sides.get(i).weight(), size));
-                facts.addAll(it.meaning(count, joined(parameters.get(i), List.of(common))));
+                facts.addAll(it.meaning(count, joined(parameters.get(i), List.of(head))));
             }
-            facts.add(it.kernel().count(common, room, -1, List.<Term>copyOf(singles)));
+            facts.add(it.kernel().count(head, room, weight, List.<Term>copyOf(points)));
             return facts;
-        });
-    }
-
-    /**
-     * A side with more members than there are points has one that is none of them. The variables are the count's parameters,
-     * and then the points.
-     */
-    public Scheme another(Side side, int points) {
-        NamedBinder count = side.count();
-        return once("another", List.of(count.name(), side.isInside(), points), () -> {
-            List<Var> known = Stream.generate(() -> Var.fresh("p", Sort.PID))
-                    .limit(points)
-                    .toList();
-            List<Var> variables =
-                    Stream.concat(count.parameters().stream(), known.stream()).toList();
-            Function function = names.fresh("another", variables, Sort.PID, Role.SKOLEM);
-            overlaps.put(function, List.of(side));
-            Term another = apply(function, List.<Term>copyOf(variables));
-            List<Term> scope = joined(count.parameters(), List.of(another));
-            Term isNew =
-                    and(known.stream().map(point -> not(eq(another, point))).toList());
-            Term matrix = or(le(size(side, count.head()), integer(points)), and(member(side, scope), isNew));
-            return new Scheme("another member", variables, matrix, another, it -> {
-                List<DerivedFact> facts = new ArrayList<>(it.meaning(count, scope));
-                facts.add(it.kernel().count(another, mul(-1, size(side, count.binder())), 1, List.<Term>copyOf(known)));
-                return facts;
-            });
-        });
+        };
     }
 
     /** The position of a process is below n, and tells it from the others. The variable is the process. */
