@@ -256,9 +256,9 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private ValidationCaseSettings common(RoundSystem drawn) {
         // only claims look at the initial state, and at one after the round that the round has not made
         List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
-        ValidationCaseSettings settings =
-                ValidationCaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments);
-        return executesRounds() ? settings : settings.forStatements();
+        // claims seldom build lists, and nest their quantifiers deeply
+        return ValidationCaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments)
+                .withSpareIndices(executesRounds());
     }
 
     /**
@@ -314,7 +314,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                 leftOut);
     }
 
-    /** Compares the first so many forms of each validator in one case, and tells whether the effort sufficed.
+    /**
+     * Compares the first so many forms of each validator in one case, and tells whether the effort sufficed.
      *
      * @param isAimed whether the solver has made the case; that is compared without credit too, or its search would be lost
      */

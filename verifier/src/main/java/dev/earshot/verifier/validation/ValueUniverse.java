@@ -62,10 +62,9 @@ final class ValueUniverse implements JavaValues.Filling {
         return n;
     }
 
-    /** Claims seldom build lists, and nest their quantifiers deeply. */
     @Override
     public int spareIndices() {
-        return common.width() + (common.executesRounds() ? JavaValues.Filling.super.spareIndices() : 0);
+        return common.width() + (common.hasSpareIndices() ? JavaValues.Filling.super.spareIndices() : 0);
     }
 
     @Override

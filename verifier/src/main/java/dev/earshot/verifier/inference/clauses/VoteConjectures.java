@@ -170,7 +170,6 @@ final class VoteConjectures {
         for (Slot ballot : hints.ballotsOf(value)) {
             promises(value, ballot);
             if (hints.isSent(value)) {
-
                 offered(new Vote(value, ballot));
             }
         }
