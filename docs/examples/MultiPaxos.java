@@ -229,7 +229,7 @@ public final class MultiPaxos extends RoundProcess<Integer, Integer> {
                     inAllSlots(p.aVoted, s -> p.bal(s) != q.bal(s) || q.votes(s, p.val(s))))));
         }
 
-        /** 2. A later ballot departs from a vote only if that vote cannot win. A leader stays, so its decrees count like votes. */
+        /** 2. A later ballot departs from a vote only if that cannot win. Decrees last, so they count like votes. */
         private static void rivals(Spec<MultiPaxos> spec) {
             spec.invariant("a leader was promised", g -> g.forAll(p -> p.pBal < 0 || promised(g, p.pBal)));
             spec.invariant("a vote was promised", g -> g.forAll(p -> inAllSlots(p.aVoted, s -> promised(g, p.bal(s)))));
@@ -274,7 +274,8 @@ public final class MultiPaxos extends RoundProcess<Integer, Integer> {
 
         /** 4. Values are only copied. */
         private static void origins(Spec<MultiPaxos> spec) {
-            spec.invariant("decrees are commands", g -> g.forAll(p -> inAllSlots(p.decrees, s -> isCommand(g, p.decrees.get(s)))));
+            spec.invariant("decrees are commands", g -> g.forAll(p ->
+                    inAllSlots(p.decrees, s -> isCommand(g, p.decrees.get(s)))));
             spec.invariant("votes are commands", g -> g.forAll(p -> inAllSlots(p.aVoted, s -> isCommand(g, p.val(s)))));
             spec.invariant("choices are commands", MultiPaxos::choicesAreCommands);
 

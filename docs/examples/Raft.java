@@ -391,7 +391,8 @@ public final class Raft extends RoundProcess<Integer, Integer> {
                     q.has(i, p.term(i)) || q.atAllIndices(j -> j < i || q.term(j) != p.term(i))))));
 
             spec.proof("a log stays or follows a leader").using("indices of a leader", "logs match");
-            for (String claim : List.of("a leader has the entries of its term", "logs match", "a term starts at one index")) {
+            for (String claim :
+                    List.of("a leader has the entries of its term", "logs match", "a term starts at one index")) {
                 spec.proof(claim)
                         .using("a new leader has a new term", "a new leader has no rival",
                                 "a leader has the entries of its term", "a log stays or follows a leader");
@@ -461,7 +462,7 @@ public final class Raft extends RoundProcess<Integer, Integer> {
                     && samePrefix(p, source, p.commitIndex);
         }
 
-        /** 5. A leader commits only a locked entry. The longest commit ends in such an entry, which protects all before it. */
+        /** 5. A leader commits only locked entries. So the longest commit ends in one, which protects all before it. */
         private static void commits(Spec<Raft> spec) {
             spec.lemma("a new commit was pending", (g, after) -> g.forAll(p -> after.at(p).commitIndex == p.commitIndex
                             || (after.at(p).commitIndex > p.commitIndex && pending(g, p, after.at(p).commitIndex - 1))))
