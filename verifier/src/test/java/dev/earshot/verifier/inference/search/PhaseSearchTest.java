@@ -18,6 +18,7 @@ import dev.earshot.verifier.family.VariantShape;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.drafts.King;
 import dev.earshot.verifier.inference.drafts.PairBallots;
 import dev.earshot.verifier.inference.search.ConjectureGeneratorTest.Motions;
 import dev.earshot.verifier.inference.search.InvariantSearch.InferenceResult;
@@ -26,9 +27,7 @@ import dev.earshot.verifier.inference.search.InvariantSearch.StopReason;
 import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -167,18 +166,9 @@ class PhaseSearchTest {
     @Tag("heavy")
     @Test
     void a_prover_that_cannot_follow_a_phase_gets_lemmas_between_its_rounds() {
-        Settings usual = Settings.USUAL;
-        Settings weaker = new Settings(
-                usual.attempts().stream()
-                        .map(it -> it.tier() == Tier.QUORUMS
-                                ? new Settings.Attempt(it.tier(), new Effort(70_000, 70_000), it.seed())
-                                : it)
-                        .toList(),
-                usual.finite(),
-                usual.nMin(),
-                usual.nCheck(),
-                usual.nMax());
-
-        assertThat(motions(weaker).found().invariants()).anyMatch(it -> !isOfPhaseStart(it));
+        assertThat(searched(Protocol.of(King.class, Map.of("f", 1)), Settings.USUAL)
+                        .found()
+                        .invariants())
+                .anyMatch(it -> !isOfPhaseStart(it));
     }
 }
