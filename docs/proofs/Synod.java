@@ -1,4 +1,4 @@
-package examples;
+package proofs;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Consensus;

@@ -86,7 +86,9 @@ class FinishedProofsTest {
     void the_guide_starts_from_the_example_without_its_invariants() throws IOException {
         String start = Files.readString(Repository.root().resolve("docs/proofs/Synod.java"));
 
-        assertThat(source("Synod")).startsWith(start.replaceFirst("[\\s}]*\\z", ""));
+        assertThat(source("Synod"))
+                .startsWith(
+                        start.replace("package proofs;", "package examples;").replaceFirst("[\\s}]*\\z", ""));
     }
 
     private static String source(String name) throws IOException {
