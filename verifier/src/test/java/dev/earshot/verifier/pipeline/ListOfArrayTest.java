@@ -68,10 +68,10 @@ class ListOfArrayTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Fill());
         }
 
-        final class Step extends Round<Integer> {
+        final class Fill extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
                 out.broadcast(0);

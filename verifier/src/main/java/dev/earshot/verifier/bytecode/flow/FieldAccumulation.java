@@ -5,12 +5,14 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 
 /** Recognises a read of a field whose value only goes back into that field, as in {@code lost += n() - in.size()}. */
+@NullMarked
 public final class FieldAccumulation {
     /** These cannot throw. */
     private static final Set<Integer> SUMS = Set.of(Opcodes.IADD, Opcodes.ISUB, Opcodes.LADD, Opcodes.LSUB);

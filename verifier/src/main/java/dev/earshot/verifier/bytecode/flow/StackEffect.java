@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.flow;
 
+import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -13,6 +14,7 @@ import org.objectweb.asm.tree.MultiANewArrayInsnNode;
  * The words that an instruction takes from the operand stack and puts on it (The Java Virtual Machine Specification,
  * 6.5). A {@code long} or {@code double} is two words.
  */
+@NullMarked
 public record StackEffect(int taken, int given) {
     public static StackEffect of(AbstractInsnNode instruction) {
         int opcode = instruction.getOpcode();

@@ -15,12 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.FieldInsnNode;
 
 /**
  * Finds the {@link UnreadCounters} while the code is read. The terms alone do not tell who reads a field, since {@code lost + 1 >
  * lost} is read as true.
  */
+@NullMarked
 public final class UnreadCounterFinder {
     /** The names of the fields whose value goes anywhere but back into the field. */
     private final Set<String> used = new HashSet<>();

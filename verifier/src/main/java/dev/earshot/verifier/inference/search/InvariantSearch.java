@@ -236,8 +236,7 @@ public final class InvariantSearch {
         try (InductionChecker induction =
                 new InductionChecker(goals, prover, groups, weighted, least, grammar.landmarks.carried, budget)) {
             GoalProver forAll = new GoalProver(goals, prover, session.memory(), least, budget);
-            LemmaPool pool = new LemmaPool(
-                    grammar, new ConjectureGenerator(system, parts, grammar), goals.points, examples, budget);
+            LemmaPool pool = new LemmaPool(grammar, new ConjectureGenerator(system, parts, grammar), examples, budget);
             LemmaRefuter refuter = new LemmaRefuter(goals.system, grammar, induction, examples);
             SupportingLemmaFinder supporter =
                     new SupportingLemmaFinder(grammar, examples, induction, refuter, pool, cones, budget);

@@ -28,7 +28,6 @@ final class LemmaPool {
 
     private final ClauseGrammar grammar;
     private final ConjectureGenerator generator;
-    private final ProgramPoints points;
     private final ReachableStateSamples examples;
     private final InferenceBudget budget;
     private final Map<String, CandidateLemma> lemmas = new HashMap<>();
@@ -46,12 +45,10 @@ final class LemmaPool {
     LemmaPool(
             ClauseGrammar grammar,
             ConjectureGenerator generator,
-            ProgramPoints points,
             ReachableStateSamples examples,
             InferenceBudget budget) {
         this.grammar = grammar;
         this.generator = generator;
-        this.points = points;
         this.examples = examples;
         this.budget = budget;
     }

@@ -36,7 +36,6 @@ class ProofEscalationTest {
         LemmaPool pool = new LemmaPool(
                 grammar,
                 new ConjectureGenerator(system, parts, grammar),
-                goals.points,
                 new ReachableStateSamples(system, grammar, grammar.all(), budget),
                 budget);
         List<CandidateLemma.AtPoint> properties = goals.system.claims().stream()
