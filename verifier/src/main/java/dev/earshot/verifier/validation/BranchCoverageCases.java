@@ -29,9 +29,6 @@ public final class BranchCoverageCases {
     /** About how many units of the solver take as long as it does to hand it one instance of a term. */
     private static final int INSTANCE_EFFORT = 400;
 
-    /** The price of a case for a statement that misses its way. Most ask for what Java lacks, such as a null list with elements. */
-    private static final int MISSED_CASE_EFFORT = 400_000;
-
     private static final int MOST_INSTANCES = 20_000;
 
     /**
@@ -121,7 +118,6 @@ public final class BranchCoverageCases {
                 if (!isOpen(way) || leadsToWhenAllSend(way, n)) {
                     return true;
                 }
-                effort += validator.executesRounds() ? 0 : MISSED_CASE_EFFORT;
             } else if (search instanceof SearchResult.None) {
                 none++;
             }
@@ -136,7 +132,7 @@ public final class BranchCoverageCases {
         if (instances > MOST_INSTANCES) {
             return new SearchResult.GaveUp("the formulas are too large", 0);
         }
-        SearchResult search = prover.anyModel("a case for " + way, premises, n);
+        SearchResult search = prover.satisfiable("a case for " + way, premises, n);
         effort += (long) (INSTANCE_EFFORT * instances) + search.effort();
         return search;
     }

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class CollectionConverter {
     private static final int LONGEST = 10_000;
 
+    /** Integer variables range over this many indices beyond n, which covers most lists that a step builds. */
+    private static final int SPARE_INDICES = 12;
+
     private CollectionConverter() {}
 
     static void write(
@@ -48,7 +51,7 @@ final class CollectionConverter {
         @Nullable Object[] parts = collection == null ? new Object[0] : CompositeValues.of(collection);
         if (layout.origin().isIndexed()) {
             builder.set(moment.of(layout.extent()), at, new Value.Int(parts.length));
-            builder.alsoIntegers(0, (long) parts.length + filling.spareIndices());
+            builder.alsoIntegers(0, (long) parts.length + filling.n() + SPARE_INDICES + filling.width());
         }
         for (int i = 0; i < parts.length; i++) {
             List<Value> entry = new ArrayList<>(at);

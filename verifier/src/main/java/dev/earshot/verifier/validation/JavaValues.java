@@ -71,9 +71,9 @@ public final class JavaValues {
         /** The same of a truth value. */
         boolean coin();
 
-        /** Integer variables range over this many indices beyond the end of a list, which covers most lists that a step builds. */
-        default int spareIndices() {
-            return n() + 12;
+        /** For how many more elements than usual a list has indices. */
+        default int width() {
+            return 0;
         }
     }
 

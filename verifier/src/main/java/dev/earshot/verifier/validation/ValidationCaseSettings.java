@@ -29,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
  * @param sorts those of the fields and the input
  * @param choices a cache for {@link World#choicesIn}
  * @param width over how many further integers variables range
- * @param hasSpareIndices whether variables range beyond the ends of lists
  */
 @NullMarked
 record ValidationCaseSettings(
@@ -40,8 +39,7 @@ record ValidationCaseSettings(
         List<List<Integer>> constrained,
         List<Sort> sorts,
         Map<Term, List<Function>> choices,
-        int width,
-        boolean hasSpareIndices) {
+        int width) {
     /** Where no list or key of a state says more, variables range over one of these numbers of further integers. */
     private static final List<Integer> WIDTHS = List.of(0, 40, 300, 2_000);
 
@@ -62,12 +60,7 @@ record ValidationCaseSettings(
                 .distinct()
                 .toList();
         return new ValidationCaseSettings(
-                system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0, true);
-    }
-
-    /** Without them, they are added at the first difference. */
-    ValidationCaseSettings withSpareIndices(boolean has) {
-        return new ValidationCaseSettings(system, written, aims, moments, constrained, sorts, choices, width, has);
+                system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
     }
 
     /** Whether a state has functions of other things than one or two processes. */
@@ -90,10 +83,9 @@ record ValidationCaseSettings(
             var unused = comparison.test(this);
             return this;
         } catch (AssertionError difference) {
-
-            for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + (hasSpareIndices ? 1 : 0), WIDTHS.size())) {
-                ValidationCaseSettings wider = new ValidationCaseSettings(
-                        system, written, aims, moments, constrained, sorts, choices, more, true);
+            for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {
+                ValidationCaseSettings wider =
+                        new ValidationCaseSettings(system, written, aims, moments, constrained, sorts, choices, more);
                 try {
                     if (comparison.test(wider)) {
                         return wider;

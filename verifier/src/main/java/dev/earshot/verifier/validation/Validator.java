@@ -60,9 +60,6 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private static final long LARGE_EFFORT = 300_000;
     private static final long MOST_EFFORT = 3_000_000;
 
-    /** A statement gets this fraction of the average effort, since it has all the cases and a round has only some. */
-    private static final int STATEMENT_SHARE = 3;
-
     /** Which code is compared. */
     private enum Scope {
         WHOLE,
@@ -240,14 +237,12 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                     group,
                     forms.size(),
                     "seed " + number,
-                    false,
                     () -> new World(tried, new SplittableRandom(number), round, large, isLookedAt)));
             if (hasNull && random % WITH_NULL == 1) {
                 any = any.wideEnough(tried -> compare(
                         group,
                         1,
                         "seed " + number + " with any null",
-                        false,
                         () -> new World(tried, new SplittableRandom(~number), round, false, true)));
             }
         }
@@ -256,9 +251,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private ValidationCaseSettings common(RoundSystem drawn) {
         // only claims look at the initial state, and at one after the round that the round has not made
         List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
-        // claims seldom build lists, and nest their quantifiers deeply
-        return ValidationCaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments)
-                .withSpareIndices(executesRounds());
+        return ValidationCaseSettings.of(drawn, forms.get(0).system().variables(), aims, moments);
     }
 
     /**
@@ -278,7 +271,6 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                         List.of(this),
                         1,
                         "a case made for a branch, seed " + number,
-                        changed == 0,
                         () -> new World(tried, new SplittableRandom(number), structure, round, changed)));
             }
             return null;
@@ -314,13 +306,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                 leftOut);
     }
 
-    /**
-     * Compares the first so many forms of each validator in one case, and tells whether the effort sufficed.
-     *
-     * @param isAimed whether the solver has made the case; that is compared without credit too, or its search would be lost
-     */
-    private boolean compare(
-            List<Validator<P>> group, int count, String which, boolean isAimed, Supplier<World> making) {
+    /** Compares the first so many forms of each validator in one case, and tells whether the effort sufficed. */
+    private boolean compare(List<Validator<P>> group, int count, String which, Supplier<World> making) {
         World world;
         try {
             world = making.get();
@@ -331,8 +318,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         int size = world.n > Drawing.LARGEST_SMALL_N ? 1 : 0;
         List<Validator<P>> solvent = new ArrayList<>();
         for (Validator<P> each : group) {
-            each.credit[size] += (size == 0 ? SMALL_EFFORT : LARGE_EFFORT) / (executesRounds() ? 1 : STATEMENT_SHARE);
-            if (each.credit[size] >= 0 || isAimed) {
+            each.credit[size] += size == 0 ? SMALL_EFFORT : LARGE_EFFORT;
+            if (each.credit[size] >= 0) {
                 solvent.add(each);
             } else {
                 each.leftOut++;

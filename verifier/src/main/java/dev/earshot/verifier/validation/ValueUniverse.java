@@ -63,8 +63,8 @@ final class ValueUniverse implements JavaValues.Filling {
     }
 
     @Override
-    public int spareIndices() {
-        return common.width() + (common.hasSpareIndices() ? JavaValues.Filling.super.spareIndices() : 0);
+    public int width() {
+        return common.width();
     }
 
     @Override
