@@ -10,6 +10,7 @@ open module dev.earshot.verifier {
     requires transitive dev.earshot.specs;
     requires com.fasterxml.jackson.core;
     requires java.compiler;
+    requires java.logging;
     requires java.management;
     requires org.objectweb.asm;
     requires org.objectweb.asm.tree;

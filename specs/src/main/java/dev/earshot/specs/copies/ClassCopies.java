@@ -1,6 +1,7 @@
 package dev.earshot.specs.copies;
 
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.output.Loggers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +11,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads all classes anew but those of the JDK and of the model: a package is one only within one loader. Whoever reads
+ * Loads all classes anew but those of the JDK, the model and SLF4J: a package is one only within one loader. Whoever reads
  * the class file of a copy gets the one that runs, without its probes.
  */
 public final class ClassCopies extends ClassLoader {
@@ -64,7 +65,7 @@ public final class ClassCopies extends ClassLoader {
 
     private boolean isShared(String name) {
         URL file = getResource(fileOf(name));
-        return file == null || file.getProtocol().equals("jrt") || isOfModel(name);
+        return file == null || file.getProtocol().equals("jrt") || isOfModel(name) || Loggers.isOfSlf4j(name);
     }
 
     /** Whether the class of this name is in a package of the model, which all copies share. */

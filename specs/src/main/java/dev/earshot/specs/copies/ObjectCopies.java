@@ -2,6 +2,7 @@ package dev.earshot.specs.copies;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.specs.types.RecordReflection;
 import dev.earshot.specs.values.CompositeValues;
@@ -205,7 +206,8 @@ public final class ObjectCopies {
             Object copy = ObjectReflection.of(of(value.getClass())).make(NO_PARTS);
             made.put(value, copy);
             for (FieldPair pair : pairs) {
-                pair.copy().set(copy, copy(pair.original().get(value)));
+                Object held = pair.original().get(value);
+                pair.copy().set(copy, Loggers.isFromFactory(pair.original(), held) ? held : copy(held));
             }
             return copy;
         }

@@ -7,6 +7,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.parts.SequenceSide;
 import java.lang.reflect.Field;
@@ -159,7 +160,7 @@ public final class ProcessConstants {
     private static void addFields(SequencePart part, Object process, ConstantWriter writer, List<Constant> to) {
         Set<String> names = new HashSet<>();
         for (Field field : ConstantWriter.fields(process.getClass())) {
-            if (part.path().isEmpty() && field.isAnnotationPresent(Parameter.class)) {
+            if (Loggers.isField(field) || (part.path().isEmpty() && field.isAnnotationPresent(Parameter.class))) {
                 continue;
             }
             Object value = Snapshot.read(field, process);

@@ -2,6 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.output.Loggers;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -92,6 +93,9 @@ final class SharedState {
             return true;
         }
         Object value = Snapshot.read(field, null);
+        if (Loggers.isFromFactory(field, value)) {
+            return false;
+        }
         return value instanceof Enum<?> ? !Content.isImmutable(value.getClass()) : Content.changeable(value) != null;
     }
 

@@ -5,6 +5,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.RoundFieldCheck;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.specs.types.StringLikeType;
@@ -132,6 +133,7 @@ public final class StateFields<P> {
     static boolean isState(Field field) {
         return !Modifier.isFinal(field.getModifiers())
                 || !RoundFieldCheck.holdsRounds(field)
+                        && !Loggers.isField(field)
                         && ValueType.of(field.getGenericType()).isMutable();
     }
 
@@ -184,6 +186,12 @@ public final class StateFields<P> {
             }
             return;
         }
+        if (Loggers.isField(field)) {
+            return;
+        }
+        if (Loggers.isType(field.getType().getName())) {
+            throw new ProtocolException(named(field) + " is a logger that is not final; make it static and final");
+        }
         if (field.isSynthetic() && ValueType.of(field.getGenericType()).isMutable()) {
             // a captured variable belongs to the code around the class
             throw shareable(field, field.getType().getTypeName());
@@ -199,7 +207,8 @@ public final class StateFields<P> {
     }
 
     static boolean isStateOfRound(Field field, Round<?> round) {
-        if (isOfCompiler(field)) {
+        if (isOfCompiler(field)
+                || (Loggers.isField(field) && Loggers.isFromFactory(field, Snapshot.read(field, round)))) {
             return false;
         }
         int modifiers = field.getModifiers();
@@ -240,7 +249,7 @@ public final class StateFields<P> {
                 continue;
             }
             Object found = Content.changeable(slot.get(process));
-            if (found != null) {
+            if (found != null && !Loggers.isFromFactory(slot.field(), found)) {
                 throw shareable(slot.field(), "a value of " + found.getClass().getTypeName());
             }
         }

@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
@@ -19,6 +20,7 @@ import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.iteration.MailboxOperatorFactory;
+import dev.earshot.verifier.bytecode.printing.PrintReader;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
@@ -74,6 +76,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private final ProcessHost<P> host;
     private final Machine machine;
     private final LoopAndCollectionReader iterations = new LoopAndCollectionReader();
+    private final PrintReader prints = new PrintReader();
     private final Model model;
     private final Output output;
     private final Enough enough;
@@ -83,6 +86,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         this.host = host;
         this.machine = machine;
         machine.iteration = iterations;
+        machine.printing = prints;
         this.model = machine.model;
         this.output = new Output(machine, protocol.type());
         this.enough = new Enough(machine);
@@ -90,7 +94,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     /** What a reader of reports should know besides; once all is read. */
     List<String> notes() {
-        return output.note().stream().toList();
+        return Stream.concat(output.note().stream(), prints.note().stream()).toList();
     }
 
     /** When the rounds close; once all is read. */
@@ -137,7 +141,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Object sample = part.in(host.process());
         Object other = part.in(protocol.make());
         for (Field field : Model.fields(part.type())) {
-            if (Modifier.isFinal(field.getModifiers()) && !field.isSynthetic() && !isVariable(field)) {
+            if (Modifier.isFinal(field.getModifiers())
+                    && !field.isSynthetic()
+                    && !isVariable(field)
+                    && !Loggers.isField(field)) {
                 Object one = Constants.value(field, sample);
                 Object two = Constants.value(field, other);
                 if (!Constants.areSame(one, two)
@@ -406,6 +413,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         if (!machine.target.tentative.isEmpty()) {
             MailboxOperatorFactory.prune(machine.target, values);
         }
+        machine.target.requireSameOperators();
         defined.addAll(machine.target.defined);
         List<MailboxOperator> operators = machine.target.operators;
         List<Coin> coins = Stream.concat(Stream.ofNullable(machine.target.commonCoin), machine.target.coins.stream())

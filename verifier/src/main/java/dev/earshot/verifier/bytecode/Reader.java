@@ -18,6 +18,7 @@ import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
+import dev.earshot.verifier.bytecode.printing.PrintReader;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.CodePlace;
@@ -87,6 +88,16 @@ public final class Reader {
         return DeepStack.call(() -> reading(protocol, Purpose.PROOF, machine -> {}, rules, Optional.of(output)));
     }
 
+    /**
+     * The source of a line of the algorithm, if it is found.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<String> source(Protocol<?> protocol, CodePlace place) {
+        return new SourceLines(roots).line(protocol.type(), place);
+    }
+
     Reading read(Protocol<?> protocol, Runnable checkpoint) {
         Consumer<Machine> forExplorer = machine -> {
             machine.checkpoint = checkpoint;
@@ -112,6 +123,7 @@ public final class Reader {
             Refusals ignored = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
             machine.iteration = new LoopAndCollectionReader();
+            machine.printing = new PrintReader();
             return ConstructorInvariants.invariants(machine, system.model().variables());
         });
     }
@@ -123,7 +135,7 @@ public final class Reader {
             Consumer<ClosingRule> rules,
             Optional<Consumer<OutputReading>> outputs) {
         boolean isLate = purpose == Purpose.PROOF_WITH_LATE_MESSAGES;
-        Refusals refusals = new Refusals(new SourceLines(roots));
+        Refusals refusals = new Refusals(new SourceLines(roots), protocol.type());
         Optional<RoundSystem> read = Optional.empty();
         List<String> notes = List.of();
         List<ClosingRule> closing = List.of();
@@ -148,7 +160,7 @@ public final class Reader {
             refuse(protocol, problem, refusals);
         }
         if (!refusals.all().isEmpty()) {
-            return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
+            return new Reading(Optional.empty(), Optional.empty(), refusals.reported(), List.of(), Set.of());
         }
         RoundSystem said = read.orElseThrow();
         if (purpose == Purpose.EXPLORATION) {

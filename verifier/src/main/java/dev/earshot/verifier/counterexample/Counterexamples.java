@@ -377,7 +377,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         if (obligation.kind() == Kind.DEFINED && !isExact(obligation, relation)) {
             return new Execution.Undefined("in the counterexample found among " + group(decoding)
                     + " an operation is not defined, but the code does not reach it: it leaves a loop or a"
-                    + " quantifier earlier, or assertions are disabled (java -ea enables them)");
+                    + " quantifier earlier, or a log level or assertions are disabled (java -ea enables them)");
         }
         Optional<String> unscheduled = decoding.unscheduled();
         if (unscheduled.isPresent()) {

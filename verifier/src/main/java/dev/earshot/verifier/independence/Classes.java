@@ -4,6 +4,7 @@ import dev.earshot.specs.Ballots;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.independence.ClassCode.Signature;
 import java.io.IOException;
@@ -114,12 +115,13 @@ final class Classes {
         return source == null ? null : source.getLocation();
     }
 
-    /** Whether the class is neither part of the model nor of the JDK. */
+    /** Whether the class is no part of the model, the JDK or SLF4J. */
     boolean isOfAuthor(Class<?> type) {
         return !type.isArray()
                 && !type.isPrimitive()
                 && !Jdk.owns(type.getName().replace('.', '/'))
-                && !isOfModel(type);
+                && !isOfModel(type)
+                && !Loggers.isOfSlf4j(type.getName());
     }
 
     /** Whether objects of the class can be given to code that is not the author's, which then calls their methods. */

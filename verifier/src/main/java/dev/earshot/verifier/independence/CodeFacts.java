@@ -10,6 +10,7 @@ import dev.earshot.specs.loading.RoundFieldComparison;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
@@ -259,7 +260,10 @@ public record CodeFacts(
         for (Class<?> c = process.getClass(); c != RoundProcess.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {
                 int modifiers = field.getModifiers();
-                if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && !field.isSynthetic()) {
+                if (Modifier.isFinal(modifiers)
+                        && !Modifier.isStatic(modifiers)
+                        && !field.isSynthetic()
+                        && !Loggers.isField(field)) {
                     try {
                         field.setAccessible(true);
                         if (!new RoundFieldComparison(process, next, Content::same)

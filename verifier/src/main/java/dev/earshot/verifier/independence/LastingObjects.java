@@ -4,6 +4,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.independence.ClassCode.Signature;
@@ -87,7 +88,9 @@ final class LastingObjects {
                 + field.getDeclaringClass().getName();
         try {
             field.setAccessible(true);
-            of(field.get(null), where, Reach.Because.OF_PROCESS);
+            if (!Loggers.isFromFactory(field, field.get(null))) {
+                of(field.get(null), where, Reach.Because.OF_PROCESS);
+            }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             reach.doubt(where + " cannot be read");
         }
@@ -188,7 +191,7 @@ final class LastingObjects {
                     field.setAccessible(true);
                     if (processes.contains(at.object()) && state.contains(field)) {
                         owned(field.get(at.object()), where);
-                    } else {
+                    } else if (!Loggers.isFromFactory(field, field.get(at.object()))) {
                         open.add(new Open(field.get(at.object()), where, at.because()));
                     }
                 } catch (IllegalAccessException | RuntimeException e) {

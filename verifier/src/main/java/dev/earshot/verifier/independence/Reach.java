@@ -3,6 +3,7 @@ package dev.earshot.verifier.independence;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.bytecode.library.PrintMethod;
 import dev.earshot.verifier.independence.ClassCode.Dynamic;
 import dev.earshot.verifier.independence.ClassCode.Instruction;
 import dev.earshot.verifier.independence.ClassCode.Method;
@@ -323,6 +324,9 @@ final class Reach {
                             .contains(method.code().get(at - 1).opcode());
             field(method, opcode, (Signature) it.operand(), because, where);
         } else if (opcode >= Opcode.INVOKEVIRTUAL && opcode <= Opcode.INVOKEINTERFACE) {
+            if (method.isInitializer() && getsLogger(method.code(), at)) {
+                return;
+            }
             invoke((Signature) it.operand(), because, where);
             if (opcode == Opcode.INVOKESPECIAL && classes.isIdentity((Signature) it.operand())) {
                 doubt(where + " asks Object.equals, which distinguishes objects with equal content");
@@ -345,6 +349,17 @@ final class Reach {
                 doubt(where + " compares references with ==, which distinguishes objects with equal content");
             }
         }
+    }
+
+    /** Whether the call gets a logger, or the name for one. Only a use of that logger can tell the code anything. */
+    private static boolean getsLogger(List<Instruction> code, int at) {
+        if (!(code.get(at).operand() instanceof Signature call)) {
+            return false;
+        }
+        return PrintMethod.of(call.owner(), call.name(), call.descriptor()) == PrintMethod.FACTORY
+                || (call.owner().equals("java/lang/Class")
+                        && call.name().matches("get(Simple)?Name")
+                        && getsLogger(code, at + 1));
     }
 
     /** Something is changed by code that is called in some order. */

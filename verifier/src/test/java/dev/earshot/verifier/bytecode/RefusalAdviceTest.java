@@ -1,5 +1,8 @@
 package dev.earshot.verifier.bytecode;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.io.PrintStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.DecidingProcess;
@@ -66,8 +69,7 @@ class RefusalAdviceTest {
                     Map.Entry.class,
                     IntStream.class,
                     Collectors.class,
-                    Optional.class,
-                    Objects.class)
+                    Optional.class, Objects.class, PrintStream.class, Logger.class, LoggerFactory.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))
             .toList();
 

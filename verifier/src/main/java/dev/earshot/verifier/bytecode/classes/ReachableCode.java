@@ -5,6 +5,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.sequence.Sequence;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -116,6 +117,7 @@ public final class ReachableCode {
 
     private static boolean isAuthors(Class<?> type) {
         return !ClassFiles.isOfJdk(type)
+                && !Loggers.isOfSlf4j(type.getName())
                 && !(type.getName().startsWith(Round.class.getPackageName() + ".")
                         && Objects.equals(
                                 type.getProtectionDomain().getCodeSource(),
@@ -206,7 +208,8 @@ public final class ReachableCode {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
                     field.setAccessible(true);
-                    parts.add(field.get(object));
+                    Object held = field.get(object);
+                    parts.add(Loggers.isFromFactory(field, held) ? "a logger" : held);
                 }
             }
         }

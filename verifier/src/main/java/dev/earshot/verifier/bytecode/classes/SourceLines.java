@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -31,13 +32,15 @@ public final class SourceLines {
         this.roots = List.copyOf(roots);
     }
 
-    Optional<String> line(Class<?> owner, CodePlace place) {
+    public Optional<String> line(Class<?> owner, CodePlace place) {
         if (place.line() < 1) {
             return Optional.empty();
         }
         for (Path root : candidates(owner)) {
             List<String> lines =
-                    lines(root.resolve(owner.getPackageName().replace('.', '/')).resolve(place.file()));
+                    lines(root.resolve(Objects.requireNonNullElse(place.packageName(), owner.getPackageName())
+                                    .replace('.', '/'))
+                            .resolve(place.file()));
             if (place.line() <= lines.size()) {
                 return Optional.of(lines.get(place.line() - 1));
             }

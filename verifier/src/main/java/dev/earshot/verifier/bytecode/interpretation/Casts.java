@@ -10,6 +10,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
@@ -135,7 +136,7 @@ public final class Casts {
     }
 
     /** The class of the object, as far as it is known; null of a value of the algorithm's value type. */
-    static Class<?> known(Machine machine, Val value) {
+    public static Class<?> known(Machine machine, Val value) {
         if (isHelper(value)) {
             return helper(value);
         }
@@ -175,6 +176,10 @@ public final class Casts {
 
     /** The value as an instance of the class; that it is one is an obligation, where it is not clear. */
     public static Val cast(Call call, Val value, Class<?> type) {
+        if (PrintValues.isOne(value)
+                && !type.isAssignableFrom(value.equals(PrintValues.TEXT) ? String.class : Object.class)) {
+            value.requireUsable();
+        }
         if (type == Object.class || value instanceof Val.Poison || value instanceof Val.Clash) {
             return value;
         }

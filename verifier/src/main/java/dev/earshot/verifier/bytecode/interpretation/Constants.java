@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.specs.types.RecordReflection;
 import dev.earshot.specs.values.CompositeValues;
@@ -11,6 +12,7 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Function;
@@ -53,6 +55,9 @@ public final class Constants {
     /** What the field holds; the object is null for a static field. */
     public Val read(Field field, Object object) {
         Object value = value(field, object);
+        if (Loggers.isFromFactory(field, value)) {
+            return PrintValues.SINK;
+        }
         if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
             return new Val.SwitchTable(table);
         }

@@ -6,10 +6,12 @@ import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
 import dev.earshot.verifier.bytecode.classes.MentionedConstants;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.PrintMethod;
 import dev.earshot.verifier.bytecode.purity.Assertions;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Term;
@@ -82,15 +84,18 @@ final class Fields {
         if (Assertions.isAnswer(field.getName(), field.getModifiers())) {
             return Val.bool(Target.ASSERTIONS_OFF);
         }
+        if (PrintMethod.isStream(field)) {
+            return PrintValues.SINK;
+        }
         if (!Modifier.isFinal(field.getModifiers())) {
             throw new Unreadable(
                     "the static field " + instruction.name + " is not final, so it is not a constant",
                     instruction.name);
         }
         ClassFiles.initialise(field.getDeclaringClass());
-        step.machine().reproducible.requireInitialised(field.getDeclaringClass());
+        step.machine().reproducible.requireInitialised(field.getDeclaringClass(), step.site());
         Val value = step.machine().constants.read(field, null);
-        if (value instanceof Val.Live && ClassFiles.isOfJdk(field.getDeclaringClass())) {
+        if (value instanceof Val.Live && ClassFiles.isOfJdk(field.getDeclaringClass()) && !PrintMethod.isLevel(field)) {
             throw Suggestions.unknown(field.getDeclaringClass(), instruction.name);
         }
         if (value instanceof Val.Live live && field.getType().isArray() && isOnlyRead(step, field)) {

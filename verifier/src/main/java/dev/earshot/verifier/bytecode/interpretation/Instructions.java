@@ -5,6 +5,7 @@ import static dev.earshot.verifier.bytecode.values.Convert.integer;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Gathering;
 import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Stacks;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
@@ -108,13 +110,53 @@ public final class Instructions {
     private static void typed(Step step, TypeInsnNode instruction) {
         switch (instruction.getOpcode()) {
             case Opcodes.NEW ->
-                step.push(1, List.of(), () -> Construction.allocate(step.machine(), step.load(instruction.desc)));
-            case Opcodes.CHECKCAST ->
-                unary(step, 1, it -> Casts.cast(step.call("a cast", "", List.of(it)), it, step.load(instruction.desc)));
+                step.push(
+                        1,
+                        List.of(),
+                        () -> instruction.desc.equals("java/lang/StringBuilder")
+                                ? PrintValues.BUILDER
+                                : Construction.allocate(step.machine(), step.load(instruction.desc)));
+            case Opcodes.CHECKCAST -> {
+                Call cast = step.call("a cast", "", step.frame().pop(1));
+                step.frame()
+                        .push(step.computeWithPrints(
+                                1,
+                                cast.arguments(),
+                                () -> Casts.cast(cast, cast.argument(0), step.load(instruction.desc))));
+            }
             case Opcodes.INSTANCEOF ->
                 unary(step, 1, it -> Val.bool(Casts.isInstance(step.machine(), it, step.load(instruction.desc))));
-            default -> array(step, "[" + Type.getObjectType(instruction.desc).getDescriptor(), 1);
+            default -> objectArray(step, instruction);
         }
+    }
+
+    private static void objectArray(Step step, TypeInsnNode instruction) {
+        Val length = step.frame().pop();
+        if (instruction.desc.equals("java/lang/Object")
+                && Numbers.term(length) instanceof Literal count
+                && count.value() >= 0
+                && step.machine().printing.isOfArguments(step.machine().files, step.activation().code, instruction)) {
+            step.frame().push(new Val.PrintArguments((int) count.value(), List.of()));
+        } else {
+            step.frame().push(length);
+            array(step, "[" + Type.getObjectType(instruction.desc).getDescriptor(), 1);
+        }
+    }
+
+    /** Whether this is the next assignment in the initialiser of a print's arguments. That is then done. */
+    private static boolean addsPrintArgument(StackFrame frame, List<Val> operands) {
+        if (!(operands.get(0) instanceof Val.PrintArguments array)
+                || array.elements().size() == array.length()
+                || !operands.get(1).equals(Val.integer(array.elements().size()))
+                || frame.stack.isEmpty()
+                || !frame.stack.get(frame.stack.size() - 1).equals(array)) {
+            return false;
+        }
+        List<Val> elements = new ArrayList<>(array.elements());
+        elements.add(operands.get(2));
+        frame.pop();
+        frame.push(new Val.PrintArguments(array.length(), elements));
+        return true;
     }
 
     private static void unary(Step step, int size, UnaryOperator<Val> operation) {
@@ -283,7 +325,9 @@ public final class Instructions {
             step.push(size, operands, () -> access(step, operands));
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
             List<Val> operands = frame.pop(3);
-            step.compute(1, operands, () -> access(step, operands));
+            if (!addsPrintArgument(frame, operands)) {
+                step.compute(1, operands, () -> access(step, operands));
+            }
         } else if (opcode == Opcodes.MONITORENTER || opcode == Opcodes.MONITOREXIT) {
             List<Val> operands = frame.pop(1);
             if (opcode == Opcodes.MONITORENTER) {

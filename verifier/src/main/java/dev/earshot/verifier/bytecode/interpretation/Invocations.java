@@ -6,6 +6,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Sort;
@@ -35,6 +36,10 @@ final class Invocations {
         int count = Type.getArgumentTypes(instruction.desc).length + (isStatic ? 0 : 1);
         List<Val> arguments = frame.pop(count);
         Type result = Type.getReturnType(instruction.desc);
+        if (instruction.name.equals("<init>") && arguments.get(0).equals(PrintValues.BUILDER)) {
+            step.computeWithPrints(1, arguments, () -> value(step, instruction, arguments));
+            return;
+        }
         if (instruction.name.equals("<init>")) {
             step.compute(1, arguments, () -> Construction.construct(step, instruction, arguments));
             if (arguments.get(0) instanceof Val.Allocated made && !made.type().isRecord()) {
@@ -48,7 +53,8 @@ final class Invocations {
             frame.heap.put(StackFrame.Sent.ADDRESSED, Val.bool(Var.fresh("unknown", Sort.BOOL)));
             frame.heap.put(StackFrame.Sent.MESSAGE, Val.Poison.WORD);
         }
-        Val value = step.compute(Math.max(1, result.getSize()), arguments, () -> value(step, instruction, arguments));
+        Val value = step.computeWithPrints(
+                Math.max(1, result.getSize()), arguments, () -> value(step, instruction, arguments));
         if (result.getSort() != Type.VOID) {
             frame.push(value);
         }
@@ -58,6 +64,10 @@ final class Invocations {
         Call call = step.call(instruction.name, instruction.desc, arguments);
         Class<?> caller = step.activation().code.owner();
         Class<?> owner = ClassFiles.load(instruction.owner, caller);
+        Optional<Val> printed = ofPrint(call, owner, instruction.getOpcode() == Opcodes.INVOKESTATIC);
+        if (printed.isPresent()) {
+            return printed.get();
+        }
         if (owner.isArray() && instruction.name.equals("clone")) {
             return step.machine().iteration.access(call);
         }
@@ -70,6 +80,33 @@ final class Invocations {
             default -> ofObject(call, owner);
         };
         return result == null ? Val.Poison.WORD : result;
+    }
+
+    /** The result of a print. Any other call can take a value that serves only for printing if its code is read. */
+    static Optional<Val> ofPrint(Call call, Class<?> owner, boolean isStatic) {
+        Optional<Val> printed = call.machine().printing.read(call, owner, isStatic);
+        if (printed.isEmpty()
+                && call.arguments().stream().anyMatch(PrintValues::isOne)
+                && !isRead(call, owner, isStatic)) {
+            call.arguments().forEach(Val::requireUsable);
+        }
+        return printed;
+    }
+
+    private static boolean isRead(Call call, Class<?> owner, boolean isStatic) {
+        if (!isStatic && PrintValues.isOne(call.argument(0))) {
+            return false;
+        }
+        if (!isStatic && call.argument(0) instanceof Val.Lambda lambda) {
+            return lambda.shape().name().equals(call.name());
+        }
+        Method named = call.files().method(owner, call.name(), call.descriptor());
+        Class<?> declaring = named.getDeclaringClass();
+        return !ClassFiles.isOfJdk(declaring)
+                && !ClassFiles.isOurs(declaring)
+                && !ClassFiles.isModel(declaring)
+                && !Modifier.isAbstract(named.getModifiers())
+                && !Equality.isEquals(named);
     }
 
     /** A static method. */

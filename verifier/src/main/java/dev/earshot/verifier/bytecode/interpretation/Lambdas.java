@@ -5,6 +5,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.Val;
 import java.io.Serializable;
 import java.lang.invoke.LambdaMetafactory;
@@ -35,12 +36,14 @@ public final class Lambdas {
         } else if (bootstrap.equals("java/lang/runtime/SwitchBootstraps")) {
             step.push(
                     1, arguments, () -> Switches.select(step, arguments.get(0), arguments.get(1), instruction.bsmArgs));
+        } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
+            Call call = step.call("+", instruction.desc, arguments);
+            step.frame()
+                    .push(step.computeWithPrints(
+                            1, arguments, () -> step.machine().printing.concatenate(call)));
         } else {
             step.push(result.getSize(), arguments, () -> {
-                throw new Unreadable(
-                        bootstrap.equals("java/lang/invoke/StringConcatFactory")
-                                ? "strings are not supported; use an enum or a record"
-                                : "a construct that is compiled to a call of " + bootstrap.replace('/', '.'));
+                throw new Unreadable("a construct that is compiled to a call of " + bootstrap.replace('/', '.'));
             });
         }
     }
@@ -214,9 +217,15 @@ public final class Lambdas {
             if (argument instanceof Val.Poison) {
                 return argument;
             }
-            argument.requireUsable();
+            if (!PrintValues.isOne(argument)) {
+                argument.requireUsable();
+            }
         }
         Call of = call.of(handle.name(), handle.descriptor(), arguments);
+        Optional<Val> printed = Invocations.ofPrint(of, handle.owner(), handle.tag() == Opcodes.H_INVOKESTATIC);
+        if (printed.isPresent()) {
+            return printed.get();
+        }
         return switch (handle.tag()) {
             case Opcodes.H_INVOKESTATIC -> Invocations.ofClass(of, handle.owner());
             case Opcodes.H_INVOKESPECIAL -> Invocations.special(of, handle.caller(), handle.owner());

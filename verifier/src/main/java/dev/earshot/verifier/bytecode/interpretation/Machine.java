@@ -10,6 +10,7 @@ import dev.earshot.verifier.bytecode.flow.Flow;
 import dev.earshot.verifier.bytecode.flow.Region;
 import dev.earshot.verifier.bytecode.purity.Reproducible;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.Substitutions;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -49,6 +50,9 @@ public final class Machine {
     public BiFunction<ClassFiles.Code, List<Val>, List<Val>> onCall = (code, arguments) -> arguments;
     /** Reads loops and streams. */
     public Loop.Iteration iteration;
+
+    /** Reads prints and log calls. */
+    public Printing printing;
 
     private final Function<Method, Optional<Meaning>> meanings;
     private boolean outputClaimed;
@@ -157,6 +161,8 @@ public final class Machine {
         try {
             value = call(code, arguments, heap, Path.START, null);
             target.require(value.isSet(), "the result is not null", Path.START, code.start(), true);
+            Substitutions.terms(value).forEach(term -> Target.requireSame(term, "the result"));
+            target.requireSameOperators();
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
             value = null;
         } catch (NeverReturns never) {

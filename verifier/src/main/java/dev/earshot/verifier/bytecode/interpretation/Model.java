@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
@@ -12,6 +13,7 @@ import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.FixedArrayLengths;
 import dev.earshot.verifier.bytecode.values.Gathering;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.SequencePartField;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
@@ -346,6 +348,10 @@ public final class Model {
     void write(Val.Process process, Field field, Val value, Map<Object, Val> heap) {
         Object key = SequencePartField.key(part(process.view()), field);
         if (refused.containsKey(key)) {
+            return;
+        }
+        if (Loggers.isField(field) && value.equals(PrintValues.SINK)) {
+            heap.put(key, value);
             return;
         }
         value.requireUsable(field.getName());

@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import java.util.List;
@@ -29,6 +30,12 @@ record Step(Activation activation, StackFrame frame, Path path, Site site) {
             operands.forEach(Val::requireUsable);
             return computation.get();
         });
+    }
+
+    /** The same for an operation that decides itself whether it admits the values that serve only for printing. */
+    Val computeWithPrints(int size, List<Val> operands, Supplier<Val> computation) {
+        return compute(
+                size, operands.stream().filter(it -> !PrintValues.isOne(it)).toList(), computation);
     }
 
     /** The class with this internal name, as the code sees it. */

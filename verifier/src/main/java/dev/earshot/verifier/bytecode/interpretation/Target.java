@@ -111,7 +111,10 @@ public final class Target {
 
     /** An obligation: where the instruction is executed, this holds. */
     void require(Term holds, String what, Path path, Site at, boolean exact) {
-        if (exact && holds != Literal.TRUE && path.isRepeated()) {
+        if (exact
+                && holds != Literal.TRUE
+                && path.isRepeated()
+                && !LogLevels.occurIn(Terms.implies(path.all(), holds))) {
             checks.add(Map.entry(path, holds));
         }
         require(Definedness.Kind.DEFINED, holds, what, path, at, exact);
@@ -125,7 +128,8 @@ public final class Target {
     }
 
     void require(Definedness.Kind of, Term holds, String what, Path path, Site at, boolean exact) {
-        Term open = path.imply(holds);
+        Term logged = path.imply(holds);
+        Term open = LogLevels.forAll(logged);
         Term unasserted = Rewriting.substitute(open, ASSERTIONS_OFF, Literal.TRUE);
         Term condition = unasserted == open ? open : Terms.and(asserting(open), unasserted);
         // a failure that the code may never come to does not say that it goes on with another value
@@ -143,15 +147,27 @@ public final class Target {
                 what + at.inherited(),
                 process,
                 condition,
-                exact && path.isExact()));
+                exact && path.isExact() && open == logged));
     }
 
     private static Term asserting(Term term) {
         return Rewriting.substitute(term, ASSERTIONS_OFF, Literal.FALSE);
     }
 
-    /** Refuses a value that differs when assertions are switched off. */
+    /** Refuses an operator, such as the minimum of some messages, that depends on assertions or log levels. */
+    public void requireSameOperators() {
+        for (MailboxOperator operator : operators) {
+            requireSame(operator.member(), "a choice of messages");
+            requireSame(operator.key(), "a choice of messages");
+        }
+    }
+
+    /** Refuses a value that differs when assertions are switched off, or with the log levels. */
     public static void requireSame(Term term, String what) {
+        if (LogLevels.occurIn(term)) {
+            throw new Unreadable(
+                    what + " depends on whether a log level is enabled; let only log calls depend on that");
+        }
         if (term.free().contains(ASSERTIONS_OFF)) {
             throw new Unreadable(
                     what + " depends on whether assertions are enabled; move the side effect out of the assertion");

@@ -68,6 +68,8 @@ public final class TraceRecorder {
     private final Map<Class<?>, Boolean> authors = new HashMap<>();
     private boolean hasLargeClaims;
     private boolean hasAssertions;
+    private boolean hasLevels;
+    private int prints;
 
     TraceRecorder() {}
 
@@ -80,16 +82,28 @@ public final class TraceRecorder {
         return !ClassFiles.isOfJdk(type) && !ClassFiles.isModel(type) && !ClassCopies.isOfModel(type.getName());
     }
 
-    /** What only an assertion runs is no branch of the algorithm, and does not run where assertions are off. */
-    private boolean isInAssertion(Path path) {
-        return hasAssertions
-                && Rewriting.substitute(path.all(), Target.ASSERTIONS_OFF, Literal.TRUE)
-                        .equals(Literal.FALSE);
+    /** Reads code that only a print runs. */
+    public void inPrint(Runnable reading) {
+        prints++;
+        try {
+            reading.run();
+        } finally {
+            prints--;
+        }
+    }
+
+    /** What only an assertion or a print runs is no branch of the algorithm, and may be switched off. */
+    private boolean isOptional(Path path) {
+        return prints > 0
+                || (hasLevels && LogLevels.occurIn(path.all()))
+                || (hasAssertions
+                        && Rewriting.substitute(path.all(), Target.ASSERTIONS_OFF, Literal.TRUE)
+                                .equals(Literal.FALSE));
     }
 
     /** A method begins with this node. */
     void entered(Site site, FlowNode first, Path path, Target target) {
-        if (site.caller() != null && site.code().method().name.startsWith("lambda$") && !isInAssertion(path)) {
+        if (site.caller() != null && site.code().method().name.startsWith("lambda$") && !isOptional(path)) {
             met(new Way(site.code().method().instructions.getFirst(), Outcome.ENTRY), site, first, target);
         }
     }
@@ -104,7 +118,9 @@ public final class TraceRecorder {
         Target target = step.machine().target;
         boolean asksForAssertions = conditions.get(0).free().contains(Target.ASSERTIONS_OFF);
         hasAssertions |= asksForAssertions;
-        if (asksForAssertions || isInAssertion(step.path())) {
+        boolean asksForLevel = LogLevels.occurIn(conditions.get(0));
+        hasLevels |= asksForLevel;
+        if (asksForAssertions || asksForLevel || isOptional(step.path())) {
             return;
         }
         List<LabelNode> labels = Flow.jumps(jump);

@@ -11,9 +11,11 @@ import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Ranges;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.SequencePartField;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Substitutions;
@@ -164,6 +166,13 @@ final class LoopFold {
                 lists.remove(key);
                 before.put(key, new Val.Data(SymbolicHeap.keyed(call, cell).from(Datum.Origin.of(cell.type()))));
                 isWider = true;
+                continue;
+            }
+            if (PrintValues.isOne(old) || (PrintValues.isOne(now) && PrintValues.isString(old))) {
+                Val either = Conditionals.join(Var.fresh("iterated", Sort.BOOL), old, now);
+                accumulators.remove(key);
+                before.put(key, either);
+                isWider |= !either.equals(old);
                 continue;
             }
             if (now.equals(old)

@@ -17,8 +17,10 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
@@ -53,6 +55,9 @@ public final class Purity {
     private final ReachableObjectClasses known;
     /** The refusals of the calls that are harmless only if the class of every object is known. */
     private final List<Runnable> dispatched = new ArrayList<>();
+
+    /** Where each method of a library is first called. */
+    private final Map<ClassFiles.Code, Site> callers = new HashMap<>();
 
     private boolean compares;
     private Site site;
@@ -107,6 +112,9 @@ public final class Purity {
     private void open(ClassFiles.Code code) {
         if (seen.add(code.method())) {
             open.add(code);
+            if (refusals.isOfLibrary(code.owner())) {
+                callers.put(code, site);
+            }
         }
     }
 
@@ -119,7 +127,7 @@ public final class Purity {
     }
 
     private void look(ClassFiles.Code code) {
-        Lines.sites(code, null).forEach((instruction, at) -> {
+        Lines.sites(code, callers.get(code)).forEach((instruction, at) -> {
             site = at;
             try {
                 look(code, instruction);

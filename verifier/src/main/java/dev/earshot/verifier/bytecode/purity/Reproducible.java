@@ -4,6 +4,7 @@ import static dev.earshot.verifier.bytecode.purity.ReproducibilityRules.changing
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.loading.SpecificationLookup;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
@@ -12,6 +13,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.library.LibraryMethodRow;
 import dev.earshot.verifier.bytecode.library.LibraryMethodTrait;
+import dev.earshot.verifier.bytecode.library.PrintMethod;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -110,6 +112,12 @@ public final class Reproducible {
     /** What is computed when the class is initialised. */
     public void requireInitialised(Class<?> type) {
         initialised(type, null);
+        finish();
+    }
+
+    /** The same where the code at the site uses the class. A library's refusals are reported there. */
+    public void requireInitialised(Class<?> type, Site use) {
+        initialised(type, refusals.isOfLibrary(type) ? use : null);
         finish();
     }
 
@@ -234,6 +242,15 @@ public final class Reproducible {
     }
 
     private void called(MethodInsnNode call, ClassFiles.Code code, Site site) {
+        if (InitialiserPrints.isHarmless(call)) {
+            if (call.getOpcode() != Opcodes.INVOKESTATIC
+                    && Loggers.isType(Type.getObjectType(call.owner).getClassName())) {
+                // the logger may be the author's own
+                dispatched.add(new Dispatched(
+                        files.method(ClassFiles.load(call.owner, code.owner()), call.name, call.desc), code, site));
+            }
+            return;
+        }
         // compilers name the type at hand where they call the final method of Object
         boolean asksForClass = call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;");
         Class<?> owner = asksForClass ? Object.class : ClassFiles.load(call.owner, code.owner());
@@ -399,6 +416,18 @@ public final class Reproducible {
         Class<?> owner = ClassFiles.load(instruction.owner, code.owner());
         Field field = files.field(owner, instruction.name, instruction.desc);
         Class<?> declaring = field.getDeclaringClass();
+        boolean isWrite = instruction.getOpcode() == Opcodes.PUTSTATIC || instruction.getOpcode() == Opcodes.PUTFIELD;
+        if (!isWrite
+                && (PrintMethod.isStream(field)
+                        || Loggers.isType(field.getType().getName()))
+                && !InitialiserPrints.isOnlyWrittenTo(instruction)) {
+            throw new Unreadable(
+                    "a constructor or initialiser may only print or log one string or number at a time; move this line to init",
+                    field.getName());
+        }
+        if (PrintMethod.isStream(field) || PrintMethod.isLevel(field)) {
+            return;
+        }
         if (!isRead(declaring)) {
             // numbers and strings stand in the code that uses them
             if (ClassFiles.isOfJdk(declaring) && declaring != BigInteger.class && field.getType() != Boolean.class) {

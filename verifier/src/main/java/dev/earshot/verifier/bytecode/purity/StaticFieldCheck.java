@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.purity;
 
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
@@ -60,6 +61,9 @@ final class StaticFieldCheck {
                 return hasChanges;
             }
             Object value = field.get(owner);
+            if (Loggers.isFromFactory(field, value)) {
+                return false;
+            }
             // no constant may read a field that is declared as an array
             return (value != null && field.getType().isArray()) ? anyMayChange(value, seen) : mayChange(value, seen);
         } catch (IllegalAccessException | NoClassDefFoundError neverRead) {
@@ -102,7 +106,8 @@ final class StaticFieldCheck {
 
     private static boolean mayHold(Field field, @Nullable Object owner, Object array, Set<Object> seen) {
         try {
-            return !field.trySetAccessible() || mayHold(field.get(owner), array, seen);
+            return !field.trySetAccessible()
+                    || (!Loggers.isFromFactory(field, field.get(owner)) && mayHold(field.get(owner), array, seen));
         } catch (IllegalAccessException | LinkageError unknown) {
             return true;
         }

@@ -31,6 +31,9 @@ public final class Conditionals {
         if (a == Val.Unset.UNSET || b == Val.Unset.UNSET) {
             return Val.Unset.UNSET;
         }
+        if (PrintValues.isOne(a) || PrintValues.isOne(b)) {
+            return clash(a, b);
+        }
         if (a instanceof Val.Clash || b instanceof Val.Clash) {
             return a instanceof Val.Clash ? a : b;
         }
@@ -66,6 +69,9 @@ public final class Conditionals {
     }
 
     private static Val clash(Val a, Val b) {
+        if (PrintValues.isString(a) && PrintValues.isString(b)) {
+            return PrintValues.TEXT;
+        }
         return new Val.Clash("this is " + Describe.kind(a) + " or " + Describe.kind(b)
                 + ", depending on the path; such values cannot be joined: branch around the code that uses them");
     }

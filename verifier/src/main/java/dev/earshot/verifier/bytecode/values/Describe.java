@@ -13,6 +13,9 @@ public final class Describe {
         if (value instanceof Val.Cases || value instanceof Val.Distinct) {
             return "an int";
         }
+        if (value.equals(PrintValues.TEXT)) {
+            return "a computed string";
+        }
         if (value instanceof Val.Gathered) {
             return "what a loop has gathered so far";
         }

@@ -202,6 +202,9 @@ public sealed interface Val {
     /** An iterator, a stream or a view, whose content only the reader of iterations understands. */
     record Opaque(Class<?> type, Object content) implements Val {}
 
+    /** The array of a call with variable arguments, which is only printed. Its elements are set in order. */
+    record PrintArguments(int length, List<Val> elements) implements Val {}
+
     /** An order, as of {@code Comparator.comparing(key)}. */
     record Order(ComparatorKey ordering) implements Val {}
 

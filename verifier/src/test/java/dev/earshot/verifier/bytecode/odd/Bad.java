@@ -157,7 +157,7 @@ public final class Bad<V extends Comparable<V>> extends RoundProcess<V, V> {
 
         @Override
         public void update(Mailbox<Integer> in) {
-            System.out.println();
+            System.out.close();
             wide = System.nanoTime();
             i = new Random().nextInt();
             wide = Stream.of(id()).count();

@@ -1,0 +1,59 @@
+package dev.earshot.specs.output;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises the loggers of SLF4J, {@link System#getLogger} and {@code java.util.logging}. They are no part of a state. */
+public final class Loggers {
+    private static final String SLF4J = "org.slf4j.Logger";
+
+    private Loggers() {}
+
+    /** Whether this is the name of a type that a logger is declared with. */
+    public static boolean isType(String name) {
+        return name.equals(SLF4J) || name.equals("java.lang.System$Logger") || name.equals("java.util.logging.Logger");
+    }
+
+    /** Whether the class with this name belongs to SLF4J, which Earshot neither inspects nor copies. */
+    public static boolean isOfSlf4j(String name) {
+        return name.startsWith("org.slf4j.");
+    }
+
+    /** Whether the field is final, and declared as a logger. */
+    public static boolean isField(Field field) {
+        return Modifier.isFinal(field.getModifiers()) && isType(field.getType().getName());
+    }
+
+    /**
+     * Whether the value of such a field is of the class that its factory hands out. An author's own implementation is
+     * ordinary code, which may hold state.
+     */
+    public static boolean isFromFactory(Field field, @Nullable Object value) {
+        if (value == null || !isField(field)) {
+            return false;
+        }
+        Class<?> type = value.getClass();
+        if (type.getClassLoader() == null || isOfSlf4j(type.getName())) {
+            return true;
+        }
+        String name = field.getDeclaringClass().getName();
+        if (field.getType() == System.Logger.class) {
+            return type == System.getLogger(name).getClass();
+        }
+        if (field.getType() == Logger.class) {
+            return type == Logger.getLogger(name).getClass();
+        }
+        try {
+            Class<?> factory =
+                    Class.forName(SLF4J + "Factory", true, field.getType().getClassLoader());
+            return type
+                    == factory.getMethod("getLogger", String.class)
+                            .invoke(null, name)
+                            .getClass();
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+}
