@@ -55,6 +55,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule no_other_library_is_seen = classes()
+            .that()
+            .doNotHaveSimpleName("ProtocolLogFilter")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(

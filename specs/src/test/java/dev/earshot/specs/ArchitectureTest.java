@@ -62,6 +62,11 @@ class ArchitectureTest {
                     "dev.earshot.specs..", "java..", "org.jspecify..", "com.fasterxml.jackson.core.."));
 
     @ArchTest
-    static final ArchRule nothing_prints =
-            noClasses().should().accessField(System.class, "out").orShould().accessField(System.class, "err");
+    static final ArchRule nothing_prints = noClasses()
+            .that()
+            .doNotHaveSimpleName("ProtocolOutput")
+            .should()
+            .accessField(System.class, "out")
+            .orShould()
+            .accessField(System.class, "err");
 }

@@ -88,7 +88,7 @@ public final class Watchdog {
                 return task.get(1000 / SAMPLES_PER_SECOND, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 Optional<Suspect> hanging = sample();
-                if (hanging.isPresent()) {
+                if (hanging.isPresent() && !Debugger.isEnabled()) {
                     threads.interrupt();
                     throw new InputException(message(hanging.get()));
                 }

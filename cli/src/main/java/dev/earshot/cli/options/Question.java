@@ -7,6 +7,7 @@ import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
+import java.io.PrintStream;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import picocli.CommandLine.Mixin;
@@ -42,6 +43,11 @@ public abstract class Question implements Command {
     /** Whether the process has been told to end, so that the partial result should be returned soon. */
     protected final boolean isInterrupted() {
         return interrupted;
+    }
+
+    /** Where the prints of an algorithm go: before an answer in text, and apart from one for programs. */
+    protected final PrintStream prints(Console console) {
+        return format == AnswerFormat.TEXT ? console.out() : console.err();
     }
 
     /** Whether {@link #answer} asks {@link #isInterrupted}. */

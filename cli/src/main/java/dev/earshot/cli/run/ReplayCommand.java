@@ -1,6 +1,7 @@
 package dev.earshot.cli.run;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Debugger;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.ClassPath;
@@ -18,6 +19,7 @@ import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.output.ProtocolOutput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -112,6 +114,7 @@ public final class ReplayCommand extends Question {
                         edited ? executed(protocol, recording.schedule(), recording.violation()) : trace);
         StepRange window = outputs.window(trace.schedule());
         outputs.write(console, protocol, trace, window);
+        StepPrints.show(prints(console), protocol, trace.schedule(), window);
         Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
         Optional<ReplayAnswer.Edit> edit =
                 edited ? Optional.of(ReplayAnswer.Edit.of(asked, schedule, trace)) : Optional.empty();
@@ -129,10 +132,14 @@ public final class ReplayCommand extends Question {
     }
 
     private Optional<String> differenceOnAkka(Protocol<?> protocol, Trace trace) throws InterruptedException {
+        // the lines of lock-step are shown
+        Runnable undo = ProtocolOutput.divertRuns(ProtocolOutput.NOWHERE);
         try {
-            return Replay.of(protocol, trace.schedule(), limit).difference();
+            return Replay.of(protocol, trace.schedule(), Debugger.lifted(limit)).difference();
         } catch (RefusedException e) {
             throw new InputException("'" + file + "' cannot be replayed on Akka: " + e.getMessage(), e);
+        } finally {
+            undo.run();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.earshot.cli.run;
 
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Debugger;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
@@ -29,6 +30,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.output.ProtocolOutput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -155,7 +157,13 @@ public final class RunCommand extends Question {
                 setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), Collections.nCopies(3, values))) {
             jvms.begin();
             long start = console.clock().getAsLong();
-            new Proposer(jvms::propose, values, instances, inFlight, setting.limit(), this::isInterrupted)
+            new Proposer(
+                            jvms::propose,
+                            values,
+                            instances,
+                            inFlight,
+                            Debugger.lifted(setting.limit()),
+                            this::isInterrupted)
                     .run(new InstanceCounts(), console);
             long nanos = console.clock().getAsLong() - start;
             List<Pid> down = jvms.down();
@@ -182,9 +190,15 @@ public final class RunCommand extends Question {
     private void inThisJvm(Console console, Setting setting, List<Object> values, InstanceCounts tally)
             throws InterruptedException {
         if (options.synchronous) {
-            FaultyGroup.rehearse(setting, seed);
+            Runnable undo = ProtocolOutput.divertRuns(ProtocolOutput.NOWHERE);
+            try {
+                FaultyGroup.rehearse(setting, seed);
+            } finally {
+                undo.run();
+            }
         }
         FaultyGroup faulty = FaultyGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight));
+        Runnable undo = ProtocolOutput.divertRuns(prints(console)::print);
         try {
             faulty.begin();
             // a process whose code threw may be waited for without end
@@ -193,11 +207,12 @@ public final class RunCommand extends Question {
                             values,
                             instances,
                             inFlight,
-                            setting.limit(),
+                            Debugger.lifted(setting.limit()),
                             () -> isInterrupted() || faulty.group().hasFailed())
                     .run(tally, console);
         } finally {
             stop(faulty, tally);
+            undo.run();
         }
         tally.down(faulty.crashed());
         // when it has stopped all has been looked at
@@ -209,7 +224,7 @@ public final class RunCommand extends Question {
         Thread stopping = new Thread(faulty::close, "earshot-stopping");
         stopping.setDaemon(true);
         stopping.start();
-        stopping.join(PATIENCE.toMillis());
+        stopping.join(Debugger.lifted(PATIENCE).toMillis());
         if (stopping.isAlive()) {
             tally.stuck();
         }
@@ -226,6 +241,9 @@ public final class RunCommand extends Question {
                         .failing()
                         .or(() -> first)
                         .map(record -> Trace.execute(algorithm, record.toSchedule())));
+        if (processes) {
+            trace.ifPresent(it -> StepPrints.show(prints(console), algorithm, it.schedule()));
+        }
         if (trace.flatMap(Trace::violation).isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace.get(), false);
             Path kept = RunFiles.write(console, options.kept("run", refutation), algorithm, trace.get());

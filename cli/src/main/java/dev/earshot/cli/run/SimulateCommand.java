@@ -251,6 +251,9 @@ public final class SimulateCommand extends Question implements Shardable {
                         failing.map(instance -> instance.episode().record())
                                 .orElse(record)
                                 .toSchedule()));
+        if (runs == 1 && !worst) {
+            StepPrints.show(prints(console), algorithm, trace.schedule());
+        }
         if (trace.violation().isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace, false);
             Path kept = RunFiles.write(console, options.kept("simulate", refutation), algorithm, trace);

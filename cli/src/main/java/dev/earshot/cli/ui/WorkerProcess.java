@@ -1,6 +1,7 @@
 package dev.earshot.cli.ui;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Debugger;
 import dev.earshot.cli.ui.worker.WorkerChannel;
 import dev.earshot.cli.ui.worker.WorkerChannel.Call;
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
@@ -42,7 +43,7 @@ final class WorkerProcess implements AutoCloseable {
     WorkerProcess(Console console, List<String> command, Duration patience) {
         this.console = console;
         this.command = command;
-        this.patience = patience;
+        this.patience = Debugger.lifted(patience);
     }
 
     /** @throws Failure with a message for the user */

@@ -36,6 +36,11 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** Runs each {@code send} and {@code update} of a process. */
+    interface StepInterceptor {
+        void run(Pid process, String operation, Runnable step);
+    }
+
     private final Protocol<P> protocol;
     private final List<ProcessHost<P>> hosts;
     private final Messages messages;
@@ -64,6 +69,9 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     /** Null until a process asks for it in this round. */
     private Boolean commonCoin;
+
+    /** Null in all searches. */
+    private StepInterceptor interceptor;
 
     private Lockstep(Protocol<P> protocol, List<?> inputs, Coordinators coordinators, Coins coins) {
         this(protocol, atLeastOne(protocol, inputs).size(), 0, PidSet.all(inputs.size()), coordinators, coins);
@@ -288,9 +296,17 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         return Optional.ofNullable(messages.sent(from.index(), to.index()));
     }
 
+    void intercept(StepInterceptor steps) {
+        interceptor = steps;
+    }
+
     private void send(int p) {
         try {
-            hosts.get(p).send(messages.emptied(p));
+            if (interceptor == null) {
+                hosts.get(p).send(messages.emptied(p));
+            } else {
+                interceptor.run(Pid.of(p), "send", () -> hosts.get(p).send(messages.emptied(p)));
+            }
         } catch (Throwable e) {
             throw failed("send", p, e);
         }
@@ -307,7 +323,11 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private void update(int p, HeardOfSets heardOf) {
         messages.deliver(Pid.of(p), heardOf.of(Pid.of(p)), heardOf.altered(), slots);
         try {
-            hosts.get(p).update(slots.mailbox());
+            if (interceptor == null) {
+                hosts.get(p).update(slots.mailbox());
+            } else {
+                interceptor.run(Pid.of(p), "update", () -> hosts.get(p).update(slots.mailbox()));
+            }
         } catch (Throwable e) {
             throw failed("update", p, e);
         }

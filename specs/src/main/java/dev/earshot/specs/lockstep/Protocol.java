@@ -117,6 +117,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.type = (Class<P>) sample.getClass();
         this.scope = within == null ? TypeResolver.of(type) : within;
         this.fields = StateFields.of(type, scope);
+        PrintedLines.silenceSearches(type);
         this.rounds = RoundFieldCheck.roundsOf(sample, !parameterFields(type).isEmpty(), StateFields::isStateOfRound);
         this.roundNames = RoundNames.of(rounds);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);

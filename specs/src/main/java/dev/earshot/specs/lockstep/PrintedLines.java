@@ -1,0 +1,108 @@
+package dev.earshot.specs.lockstep;
+
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.output.ProtocolOutput;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Collects what an algorithm prints or logs in a lock-step run, with the step that wrote each line.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class PrintedLines {
+    private static final ClassValue<Boolean> MAY_PRINT = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> process) {
+            return !ClassOrigin.isOfCatalogue(process)
+                    && CodeIdentity.classes(process).stream()
+                            .anyMatch(type -> !ClassCopies.isOfModel(type.getName()) && ProtocolOutput.mayPrint(type));
+        }
+    };
+
+    /**
+     * One line of text.
+     *
+     * @param round counted from 1, as tables do; 0 for {@code init}
+     * @param step {@code init}, or a name such as {@code Vote.update}
+     * @hidden
+     */
+    public record Line(int round, Pid process, String step, String text) {}
+
+    private final Consumer<Line> receiver;
+    private final StringBuilder written = new StringBuilder();
+
+    private PrintedLines(Consumer<Line> receiver) {
+        this.receiver = receiver;
+    }
+
+    /** Keeps the prints of this class of processes out of searches, if it has any. */
+    static void silenceSearches(Class<?> process) {
+        if (MAY_PRINT.get(process)) {
+            ProtocolOutput.install();
+        }
+    }
+
+    /** Executes the schedule once more, up to a step that throws, and hands over the lines of {@code init}, {@code send} and {@code update}. */
+    public static void of(Protocol<?> protocol, Schedule schedule, Consumer<Line> receiver) {
+        if (!MAY_PRINT.get(protocol.type())) {
+            return;
+        }
+        PrintedLines lines = new PrintedLines(receiver);
+        Runnable undo = ProtocolOutput.divertThread(lines.written::append);
+        try {
+            if (schedule.start().isEmpty()) {
+                lines.ofInit(protocol, schedule);
+            }
+            lines.ofRounds(protocol, schedule);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            // the last line says what the code threw
+        } finally {
+            undo.run();
+        }
+    }
+
+    private void ofInit(Protocol<?> protocol, Schedule schedule) {
+        RecordedCoins coins = RecordedCoins.replayed(schedule.coins(), 0);
+        for (Pid p : PidSet.all(schedule.n())) {
+            ProcessHost<?> host = protocol.host(schedule.n(), p, schedule.coordination(), coins);
+            ofStep(0, p, "init", () -> host.init(schedule.inputs().get(p.index())));
+        }
+    }
+
+    private void ofRounds(Protocol<?> protocol, Schedule schedule) {
+        Lockstep<?> run = schedule.start(protocol);
+        for (HeardOfSets sets : schedule.rounds()) {
+            run.intercept((p, operation, step) -> {
+                if (sets.stopped().contains(p)) {
+                    // that step is made up
+                    step.run();
+                } else {
+                    ofStep(run.round() + 1, p, protocol.roundName(run.round()) + "." + operation, step);
+                }
+            });
+            run.step(sets);
+        }
+    }
+
+    private void ofStep(int round, Pid process, String name, Runnable step) {
+        written.setLength(0);
+        try {
+            step.run();
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            // the trace lacks this if only a line of a low level throws
+            written.append("threw ").append(Thrown.text(e));
+            throw e;
+        } finally {
+            written.toString().lines().forEach(text -> receiver.accept(new Line(round, process, name, text)));
+        }
+    }
+}
