@@ -201,7 +201,7 @@ public record Trace(
         return indeterminate(protocol, schedule, Violation.unrepeated(broken, again));
     }
 
-    private static List<List<Object>> values(Lockstep<?> run) {
+    static List<List<Object>> values(Lockstep<?> run) {
         List<List<Object>> state = new ArrayList<>();
         for (Object[] process : run.values()) {
             state.add(Collections.unmodifiableList(Arrays.asList(process)));

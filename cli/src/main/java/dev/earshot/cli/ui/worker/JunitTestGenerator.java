@@ -1,19 +1,20 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.Assumed;
-import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A run as a JUnit test that passes while the code does what it does in the run. It needs only earshot-specs. */
 final class JunitTestGenerator {
@@ -23,26 +24,34 @@ final class JunitTestGenerator {
     private static final int CHARACTERS = 16_000;
 
     private static final String TEST = """
-            %simport static org.junit.jupiter.api.Assertions.assertEquals;
-
-            %s
             class %s {
                 @Test
                 void %s() throws ClassNotFoundException {
                     Protocol<?> protocol = Protocol.of(
-                            Class.forName(%s), Map.ofEntries(%s));
-                    Schedule schedule = %s;
-
+                            Class.forName(%s),
+                            Map.ofEntries(%s));
             %s    }
-            %s}
+            }
             """;
 
-    private static final String HEARD = """
-
-                private static PidSet heard(int... senders) {
-                    return PidSet.of(Arrays.stream(senders).mapToObj(Pid::of).toArray(Pid[]::new));
-                }
-            """;
+    /** A test has those whose last word it uses. */
+    private static final List<String> IMPORTS = List.of(
+            "static dev.earshot.specs.lockstep.Scenario.heard",
+            "static org.junit.jupiter.api.Assertions.assertEquals",
+            "static org.junit.jupiter.api.Assertions.assertThrows",
+            "static org.junit.jupiter.api.Assertions.assertTrue",
+            "dev.earshot.specs.Pid",
+            "dev.earshot.specs.itf.ItfFile",
+            "dev.earshot.specs.lockstep.Lockstep",
+            "dev.earshot.specs.lockstep.Protocol",
+            "dev.earshot.specs.lockstep.RecordedCoins.Toss",
+            "dev.earshot.specs.lockstep.Scenario",
+            "dev.earshot.specs.lockstep.Schedule",
+            "dev.earshot.specs.lockstep.Trace",
+            "dev.earshot.specs.lockstep.Violation",
+            "java.util.Map",
+            "java.util.Optional",
+            "org.junit.jupiter.api.Test");
 
     private JunitTestGenerator() {}
 
@@ -52,33 +61,11 @@ final class JunitTestGenerator {
 
     static String of(Protocol<?> protocol, Trace trace) {
         Schedule schedule = trace.schedule();
-        boolean plain = isPlain(schedule);
-        String home = protocol.type().getPackageName();
-        String made = plain ? literal(schedule) : recorded(ItfWriter.write(protocol, schedule));
-        Stream<String> imports = Stream.concat(
-                Stream.of(
-                        "Pid",
-                        "lockstep.Lockstep",
-                        "lockstep.Protocol",
-                        "lockstep.Schedule",
-                        "lockstep.Trace",
-                        "lockstep.Violation"),
-                plain ? Stream.of("HeardOfSets", "PidSet", "lockstep.RecordedCoins.Toss") : Stream.of("itf.ItfFile"));
-        String rest = made + checks(protocol, trace) + (plain ? HEARD : "");
-        return TEST.formatted(
-                home.isEmpty() ? "" : "package " + home + ";\n\n",
-                Stream.concat(
-                                imports.map(type -> "dev.earshot.specs." + type),
-                                Stream.of(
-                                        "java.util.Arrays",
-                                        "java.util.List",
-                                        "java.util.Map",
-                                        "java.util.Optional",
-                                        "org.junit.jupiter.api.Test"))
-                        .filter(type -> (rest + " Protocol Schedule Map Test").contains(type.replaceFirst(".*\\.", "")))
-                        .sorted()
-                        .map(type -> "import " + type + ";\n")
-                        .collect(Collectors.joining()),
+        String remark = Assumed.broken(protocol, schedule)
+                .map(broken -> "// " + quoted(broken + Assumed.CONSEQUENCE) + "\n")
+                .orElse("");
+        String body = remark + (isPlain(schedule) ? scenario(protocol, trace) : replay(protocol, trace));
+        String test = TEST.formatted(
                 name(protocol),
                 trace.violation()
                         .map(it -> "this_run_breaks_" + it.claim().replaceAll("[^A-Za-z0-9]+", "_"))
@@ -87,15 +74,75 @@ final class JunitTestGenerator {
                 joined(
                         List.copyOf(schedule.parameters().entrySet()),
                         each -> "Map.entry(" + quoted(each.getKey()) + ", " + each.getValue() + ")"),
-                made,
-                checks(protocol, trace),
-                plain ? HEARD : "");
+                body.indent(8).replaceAll("(?m)^ +$", ""));
+        String home = protocol.type().getPackageName();
+        String imports = IMPORTS.stream()
+                .filter(each -> test.contains(each.substring(each.lastIndexOf('.') + 1)))
+                .map(each -> "import " + each + ";\n")
+                .collect(Collectors.joining());
+        return (home.isEmpty() ? "" : "package " + home + ";\n\n") + imports + "\n" + test;
     }
 
-    private static String checks(Protocol<?> protocol, Trace trace) {
+    /** The run as a script that its reader can change. */
+    private static String scenario(Protocol<?> protocol, Trace trace) {
+        Schedule schedule = trace.schedule();
+        Optional<String> claim = trace.violation().map(Violation::claim);
+        StringBuilder lines = new StringBuilder("Scenario<?> run = Scenario.of(protocol);\n");
+        claim.ifPresent(
+                it -> lines.append("run.checkOnly(" + (it.equals(Violation.DEFINEDNESS) ? "" : quoted(it)) + ");\n"));
+        if (!schedule.coordinators().isEmpty()) {
+            lines.append("run.coordinators(" + indices(schedule.coordinators()) + ");\n");
+        }
+        if (!schedule.coins().isEmpty()) {
+            lines.append("run.coins("
+                    + joined(
+                            schedule.coins(),
+                            it -> "new Toss(" + it.round() + ", Pid.of("
+                                    + it.process().index() + "), " + it.outcome() + ")")
+                    + ");\n");
+        }
+        lines.append("run.inputs(" + joined(schedule.inputs(), Object::toString) + ");\n");
+        List<String> rounds = schedule.rounds().stream()
+                .map(sets -> "run.round(" + joined(sets.sets(), set -> "heard(" + indices(set) + ")") + ")")
+                .toList();
+        int last = rounds.size() - 1;
+        rounds.subList(0, last).forEach(round -> lines.append(round + ";\n"));
+        return lines
+                + claim.map(it -> breaking(rounds.get(last), it))
+                        .orElseGet(() -> rounds.get(last) + ";\n\n" + outputs(schedule.execute(protocol)));
+    }
+
+    private static String breaking(String round, String claim) {
+        return """
+
+                // This passes while the run breaks the claim. For a regression test, which fails
+                // until the algorithm is repaired, call run.round directly and rename the method.
+                AssertionError broken = assertThrows(AssertionError.class, () ->
+                        %s);
+                assertTrue(broken.getMessage().startsWith(%s), broken::getMessage);
+                """.formatted(round, quoted('"' + claim + '"'));
+    }
+
+    private static String outputs(Lockstep<?> end) {
         StringBuilder lines = new StringBuilder();
-        Assumed.broken(protocol, trace.schedule())
-                .ifPresent(broken -> lines.append("// " + quoted(broken + Assumed.CONSEQUENCE) + "\n"));
+        for (int p = 0; p < end.n(); p++) {
+            Optional<?> output = end.output(Pid.of(p));
+            if (output.isEmpty()) {
+                lines.append("run.assertNoOutput(" + p + ");\n");
+            } else if (isLiteral(output.get())) {
+                lines.append("run.assertOutput(" + p + ", " + output.get() + ");\n");
+            } else {
+                lines.append("assertEquals(" + optional(quoted(output.get().toString())) + ", run.output(" + p
+                        + ").map(Object::toString), run::toString);\n");
+            }
+        }
+        return lines.toString();
+    }
+
+    /** The run as the text of its file, which can hold any value. */
+    private static String replay(Protocol<?> protocol, Trace trace) {
+        StringBuilder lines = new StringBuilder(
+                "Schedule schedule = " + recorded(ItfWriter.write(protocol, trace.schedule())) + ";\n\n");
         String claim = trace.violation().map(it -> quoted(it.claim())).orElse("");
         lines.append(
                 "Trace trace = Trace.execute(protocol, schedule" + (claim.isEmpty() ? "" : ", " + claim) + ");\n\n");
@@ -114,14 +161,14 @@ final class JunitTestGenerator {
                         + ")).map(Object::toString));\n");
             }
         }
-        return lines.toString().indent(8).replaceAll("(?m)^ +$", "");
+        return lines.toString();
     }
 
     private static String optional(String literal) {
         return literal.isEmpty() ? "Optional.empty()" : "Optional.of(" + literal + ")";
     }
 
-    /** Other values may be of classes that a test cannot see. */
+    /** Whether a scenario can say it. */
     private static boolean isPlain(Schedule schedule) {
         int n = schedule.n();
         int size = n * n * schedule.rounds().size()
@@ -129,36 +176,20 @@ final class JunitTestGenerator {
                 + schedule.coordinators().size();
         return size <= LITERALS
                 && schedule.start().isEmpty()
+                && !schedule.rounds().isEmpty()
                 && schedule.rounds().stream().allMatch(sets -> sets.altered().isEmpty() && !sets.isObserved())
-                && schedule.inputs().stream().allMatch(it -> it instanceof Integer || it instanceof Boolean);
+                && schedule.inputs().stream().allMatch(JunitTestGenerator::isLiteral);
     }
 
-    private static String literal(Schedule schedule) {
-        String indent = "\n" + " ".repeat(16);
-        return "new Schedule(" + indent + "protocol.type().getName()," + indent + "protocol.parameters()," + indent
-                + "List.of(" + joined(schedule.inputs(), Object::toString) + "), // inputs" + indent
-                + "List.of(" + joined(schedule.coordinators(), JunitTestGenerator::pid) + "), // coordinators" + indent
-                + "List.of("
-                + joined(
-                        schedule.coins(),
-                        it -> "new Toss(" + it.round() + ", " + pid(it.process()) + ", " + it.outcome() + ")")
-                + "), // coins" + indent + "List.of("
-                + schedule.rounds().stream()
-                        .map(sets -> indent + " ".repeat(8) + round(sets))
-                        .collect(Collectors.joining(","))
-                + "))";
+    /** Other values may be of classes that a test cannot see. */
+    private static boolean isLiteral(Object value) {
+        return value instanceof Integer || value instanceof Boolean;
     }
 
-    private static String round(HeardOfSets sets) {
-        return "HeardOfSets.of("
-                + joined(
-                        sets.sets(),
-                        set -> "heard(" + set.toString().replaceAll("[{}]", "").replace(",", ", ") + ")")
-                + ")";
-    }
-
-    private static String pid(Pid pid) {
-        return "Pid.of(" + pid.index() + ")";
+    private static String indices(Iterable<Pid> processes) {
+        StringJoiner text = new StringJoiner(", ");
+        processes.forEach(p -> text.add(Integer.toString(p.index())));
+        return text.toString();
     }
 
     private static String recorded(String itf) {
@@ -166,11 +197,10 @@ final class JunitTestGenerator {
         String compact = itf.replaceAll("\n\\s*", " ");
         int step = compact.length() > CHARACTERS ? CHARACTERS : 80;
         for (int from = 0; from < compact.length(); from += step) {
-            blocks.add(
-                    "\n" + " ".repeat(16) + quoted(compact.substring(from, Math.min(compact.length(), from + step))));
+            blocks.add("\n" + " ".repeat(8) + quoted(compact.substring(from, Math.min(compact.length(), from + step))));
         }
         return "ItfFile.parse(\"the run\", String.join(\"\"," + String.join(",", blocks)
-                + "))\n                .decode(protocol)\n                .schedule()";
+                + "))\n        .decode(protocol)\n        .schedule()";
     }
 
     private static <T> String joined(List<T> items, Function<T, String> text) {
