@@ -368,7 +368,7 @@ class VerdictTest {
                         "5 of 6 branches of send and update can be taken from a state that satisfies the invariants");
         assertThat(notes.get(2))
                 .matches(
-                        "VerdictTest\\.java:\\d+ in round Count: the branch for steps\\(p\\) < 0 is never taken, for any n");
+                        "VerdictTest\\.java:\\d+ in round Count: a branch of this line is never taken, for any n: if \\(steps < 0\\) \\{");
     }
 
     @Tag("medium")

@@ -9,6 +9,7 @@ import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.loading.OmittedRounds;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
@@ -163,12 +164,14 @@ public final class Protocols {
         }
     }
 
-    /** Warns on standard error if a user's algorithm is seen to run differently in another JVM. */
+    /** Warns on standard error if a user's algorithm omits a round, or is seen to run differently in another JVM. */
     public static void warnOfHashOrder(Protocol<?> protocol, Console console) {
         // a revision may say that the code has side effects
         RoundProcess.Revision revision = protocol.type().getAnnotation(RoundProcess.Revision.class);
         if (!ClassOrigin.isOfCatalogue(protocol.type()) && (revision == null || revision.compareBehaviour())) {
             HashOrderCheck.warning(protocol).ifPresent(warning -> console.err().println("warning: " + warning));
+            OmittedRounds.of(protocol.type(), protocol.rounds())
+                    .forEach(warning -> console.err().println("warning: " + warning));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.diagnosis;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,16 @@ import java.util.Optional;
  */
 public record Diagnosis(
         Cause cause, String evidence, Optional<Example> example, List<String> details, List<String> paste) {
+    /**
+     * The evidence that leaves no doubt about the cause.
+     *
+     * @hidden
+     */
+    @Internal
+    public static String unreachable() {
+        return "its negation is proved for all n from the invariants, so no run reaches it if they hold";
+    }
+
     /** Where the reason for an open claim lies. */
     public enum Cause {
         /** In the specification or the code: the claim is false, or does not follow from what is stated. */
@@ -40,7 +51,7 @@ public record Diagnosis(
         List<String> lines = new ArrayList<>();
         example.ifPresent(state -> lines.addAll(state.lines()));
         lines.addAll(details);
-        lines.add("likelier cause: the " + cause.id() + "; " + evidence);
+        lines.add((evidence.equals(unreachable()) ? "cause: " : "likelier cause: the " + cause.id() + "; ") + evidence);
         return lines;
     }
 }

@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.session.BranchReachabilityNotes;
 import dev.earshot.verifier.session.VerificationScheduler;
@@ -29,13 +30,14 @@ record PendingRemarks(
     }
 
     /** On the specification, on the branches of the code, and on what was searched. */
-    ReportNotes notes() {
+    ReportNotes notes(Reader reader) {
         SystemProofs<?> proofs = attempt.proofs();
         return ReportNotes.of(SpecificationNotes.of(
                         proofs.context().system,
                         proofs.decisions(),
                         attempt.runs().broken().keySet()))
-                .and(branches.map(BranchReachabilityNotes::await).orElse(ReportNotes.NONE))
+                .and(branches.map(it -> it.await(place -> reader.source(proofs.context().protocol, place)))
+                        .orElse(ReportNotes.NONE))
                 .and(attempt.notes());
     }
 }

@@ -112,7 +112,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             FinalVerdicts verdicts) {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
-        ReportNotes remarks = provisional.remarks().notes();
+        ReportNotes remarks = provisional.remarks().notes(setup.reader());
         int stopped = scheduler.stoppedByClock();
         boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.OmittedRounds;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -9,6 +10,7 @@ import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
@@ -126,10 +128,15 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             }
 
             // 7. Add advice and notes, which hold no verdict back.
+            List<String> slips = new ArrayList<>(OmittedRounds.of(protocol.type(), protocol.rounds()));
+            if (attempt.proofs().isAllProved() && !areOthersGiven()) {
+                output.forEach(it ->
+                        MissingDecision.note(attempt.proofs().context(), it).ifPresent(slips::add));
+            }
             return reports.of(
                     model,
                     attempt,
-                    provisional,
+                    provisional.with(provisional.claims(), ReportNotes.of(slips)),
                     checked,
                     verdicts.with(provisional.remarks().advised()));
         } catch (AssertionError error) {

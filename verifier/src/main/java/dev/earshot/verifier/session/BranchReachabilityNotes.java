@@ -13,7 +13,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,14 +65,14 @@ public final class BranchReachabilityNotes {
     }
 
     /** How many branches can be taken, and a line for each that cannot, or of which it is not known. */
-    public ReportNotes await() {
+    public ReportNotes await(Function<CodePlace, Optional<String>> sources) {
         List<String> lines = new ArrayList<>();
         List<String> dead = new ArrayList<>();
         boolean isExact = true;
         int written = 0;
         for (RoundRelation round : rounds) {
             Branches.Obstacles obstacles = Workers.result(found.get(round.index()));
-            lines.addAll(branches.lines(round, obstacles));
+            lines.addAll(branches.lines(round, obstacles, sources));
             dead.addAll(branches.lines(
                     round,
                     new Branches.Obstacles(obstacles.all().stream()
@@ -79,7 +81,8 @@ public final class BranchReachabilityNotes {
                                             .get(each.branch())
                                             .taken()
                                             .equals(Literal.FALSE))
-                            .toList())));
+                            .toList()),
+                    sources));
             isExact &= obstacles.all().stream().allMatch(Branches.Obstacle::isProved);
             written += round.branches().size();
         }

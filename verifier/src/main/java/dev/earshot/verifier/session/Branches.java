@@ -10,11 +10,13 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Branch;
+import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -68,7 +70,7 @@ public final class Branches {
 
     /** One line for each branch of the round that is never taken, or of which that is not known. */
     public List<String> notSeen(RoundRelation round) {
-        return lines(round, obstacles(round));
+        return lines(round, obstacles(round), place -> Optional.empty());
     }
 
     /**
@@ -95,14 +97,17 @@ public final class Branches {
                 .toList());
     }
 
-    List<String> lines(RoundRelation round, Obstacles obstacles) {
+    List<String> lines(RoundRelation round, Obstacles obstacles, Function<CodePlace, Optional<String>> sources) {
         List<String> lines = new ArrayList<>();
         for (Obstacle each : obstacles.all()) {
             Branch branch = round.branches().get(each.branch());
             String what = each.isProved()
                     ? branch.taken().equals(Literal.FALSE)
                             ? "this test or assertion always has the same outcome"
-                            : "the branch for " + branch.taken() + " is never taken, for any n"
+                            : "a branch of this line is never taken, for any n"
+                                    + sources.apply(branch.where())
+                                            .map(line -> ": " + abridged(line.strip()))
+                                            .orElse("")
                     : OPEN + abridged(branch.taken().toString()) + "; no state "
                             + (each.none() < groups.least() ? "" : "of up to " + each.none() + " processes ")
                             + "was found in which it does";

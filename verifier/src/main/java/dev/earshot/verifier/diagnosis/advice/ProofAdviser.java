@@ -136,6 +136,11 @@ public final class ProofAdviser {
         return new SatisfiabilityAdviser(system, trials).ofUnreached(claim);
     }
 
+    /** Whether it is proved from the invariants that no run reaches the claim. */
+    public boolean isNeverReached(GuidedClaim claim) {
+        return new SatisfiabilityAdviser(system, trials).isNeverReached(claim);
+    }
+
     private ClaimAdvice unread(OpenObligation open) {
         int round = open.obligation().round();
         boolean isOutput = open.obligation().origin() == OperationOrigin.OUTPUT;

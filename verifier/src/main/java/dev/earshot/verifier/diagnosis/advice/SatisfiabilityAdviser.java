@@ -2,6 +2,7 @@ package dev.earshot.verifier.diagnosis.advice;
 
 import static dev.earshot.verifier.diagnosis.advice.AdviceFormatting.quoted;
 
+import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
 import dev.earshot.verifier.diagnosis.advice.ClaimAdvice.SuggestedStep;
@@ -130,8 +131,9 @@ final class SatisfiabilityAdviser {
                 .map(state -> example(state, "a state that satisfies the invariants, and not the claim", 0)));
         if (isNeverReached(claim)) {
             return new SuggestedStep(
-                            "its negation is proved for all n from the invariants, so no run reaches it if they hold",
-                            "change " + quoted(claim.name()) + ", or the guard or premise that rules it out")
+                            Diagnosis.unreachable(),
+                            "look for the guard, the premise or the missing round that rules out "
+                                    + quoted(claim.name()) + ", or change that claim")
                     .of(Cause.CLAIM, shown);
         }
         return new SuggestedStep(
@@ -141,7 +143,7 @@ final class SatisfiabilityAdviser {
     }
 
     /** Whether the negation is inductive together with the invariants. */
-    private boolean isNeverReached(GuidedClaim claim) {
+    boolean isNeverReached(GuidedClaim claim) {
         String name = "never " + claim.name();
         if (system.stated().contains(name)) {
             return false;

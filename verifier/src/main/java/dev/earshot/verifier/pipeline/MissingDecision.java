@@ -1,0 +1,75 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.verifier.diagnosis.advice.ProofAdviser;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.search.InvariantSuggestions;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.transition.OutputReading;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Tells an author that no process can ever decide, which makes all claims about decisions true. */
+final class MissingDecision {
+    private static final int PHASES = 4;
+
+    private MissingDecision() {}
+
+    /** The note, if that follows from the invariants. One run spares nearly every algorithm the solver. */
+    static Optional<String> note(ObligationContext<?> context, OutputReading output) {
+        if (context.options.quick()
+                || output.deciding().isEmpty()
+                || decidesWithoutLoss(context.protocol, context.session.groups().least())) {
+            return Optional.empty();
+        }
+        List<StatedClaim.At> someDecided = IntStream.range(0, output.present().size())
+                .mapToObj(round -> new StatedClaim.At(
+                        round,
+                        Terms.exists(List.of(output.process()), output.present().get(round)),
+                        List.of()))
+                .toList();
+        GuidedClaim decision = new GuidedClaim(
+                StatedClaim.Kind.REACHABLE,
+                "a decision",
+                context.system.rounds().get(0).where(),
+                someDecided);
+        ProofAdviser adviser = new ProofAdviser(
+                context.protocol,
+                context.session,
+                context.options.proving(),
+                Set.of(),
+                () -> InvariantSuggestions.ProvedSuggestions.NONE);
+        return adviser.isNeverReached(decision)
+                ? Optional.of(
+                        "no process ever decides, so the claims about decisions say nothing; check that rounds() lists the round that decides, and that its condition can hold")
+                : Optional.empty();
+    }
+
+    private static boolean decidesWithoutLoss(Protocol<?> protocol, int least) {
+        int n = IntStream.range(least, least + 32)
+                .filter(size -> protocol.brokenConstraint(size).isEmpty())
+                .findFirst()
+                .orElse(least);
+        try {
+            Lockstep<?> run = Lockstep.start(protocol, protocol.someInputs(n));
+            while (run.round() < PHASES * protocol.rounds().size()) {
+                run.step(HeardOfSets.complete(n));
+                if (IntStream.range(0, n).anyMatch(p -> run.output(Pid.of(p)).isPresent())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (StepException | ProtocolException | IllegalArgumentException noSuchRun) {
+            return false;
+        }
+    }
+}
