@@ -27,9 +27,9 @@ class BacklogTest {
      * @param undecided of instances without any result
      * @param open of instances that some live process has no result of
      */
-    private record Backlog(double undecided, double open) {}
+    record Backlog(double undecided, double open) {}
 
-    private record Scenario(String algorithm, int n, double rate, List<String> lines) {
+    record Scenario(String algorithm, int n, double rate, List<String> lines) {
         Scenario(String algorithm, int n, double rate, String... lines) {
             this(algorithm, n, rate, List.of(lines));
         }
@@ -41,7 +41,8 @@ class BacklogTest {
             int n = algorithm.equals("OneThirdRule") ? among(random, 4, 5, 7) : among(random, 3, 4, 5, 7);
             int cost = among(random, 5, 10, 20);
             String compute = "compute: " + cost + "ms";
-            double capacity = LoadedGroup.capacity(Schedules.setting(algorithm, n, "delay: 1ms", compute));
+            double capacity =
+                    LoadedGroup.capacity(Schedules.setting(algorithm, n, "delay: 1ms", compute, "rules: 0.7"));
 
             List<String> lines = new ArrayList<>(List.of("delay: " + delay(random)));
             String odd = "p" + random.nextInt(n);

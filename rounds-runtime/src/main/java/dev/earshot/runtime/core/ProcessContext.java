@@ -11,7 +11,6 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.progress.NetworkMemory;
 import dev.earshot.runtime.progress.ProgressRules;
-import dev.earshot.runtime.progress.RoundTrips;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.TimedPhaseSchedule;
@@ -81,7 +80,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Null unless instances share what their timed rounds learn. */
     final NetworkMemory memory;
 
-    private final RoundTrips roundTrips;
+    /** The rule by which the member paces its instances; null if it leaves each to itself. */
+    final RuntimeRule recovery;
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
@@ -112,7 +112,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.regime = script == null ? ProgressRules.of(protocol, n, policy) : ProgressRules.scripted(n);
         this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
         this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
-        this.roundTrips = regime.hasWindow(policy) ? new RoundTrips(n) : null;
+        this.recovery = regime.recovery(policy);
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
     }
@@ -265,13 +265,13 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Whether the timeouts of its instances may be {@linkplain RoundMachine#holdTimeouts held}.
+     * The rule by which the timeouts of its instances may be {@linkplain RoundMachine#holdTimeouts held}, or null.
      *
      * @hidden
      */
     @Internal
-    public RoundTrips roundTrips() {
-        return roundTrips;
+    public RuntimeRule recovery() {
+        return recovery;
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.core.RoundMachine;
+import dev.earshot.runtime.recovery.PacedInstance;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
@@ -8,20 +8,16 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** An instance that this process takes part in. */
-final class LiveInstance<P extends RoundProcess<?, ?>> {
-    RoundMachine<P> machine;
-    long number;
+final class LiveInstance<P extends RoundProcess<?, ?>> extends PacedInstance<P> {
     Instance<P> instance;
     /** Whether its result here has been reported. */
     boolean reported;
-    /** Its output or learned result; null until then. */
-    Object result;
 
     /** The processes that have left the instance for good. */
     PidSet gone = PidSet.empty();
 
     int timerRound;
-    long deadline;
+
     /** Its key in the heap, at most {@link #deadline}. The place is -1 while it is not in the heap. */
     long queuedFor;
 

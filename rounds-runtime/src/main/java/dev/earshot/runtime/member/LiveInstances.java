@@ -4,8 +4,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.Timing.Stragglers;
-import dev.earshot.runtime.progress.PaceReports;
-import dev.earshot.runtime.progress.WindowSize;
+import dev.earshot.runtime.recovery.Recovery;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,10 +32,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Map<Long, Object> retained;
 
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
-    private final RetryWindow<P> window;
-    private final boolean hasWindow;
-    /** Null unless the member has a window. */
-    private final PaceReports reports;
+    final Recovery<P> recovery;
 
     private UsedNumbers used = new UsedNumbers();
 
@@ -49,8 +45,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             Turn<P> turn,
             Deadlines<P> deadlines,
             Lingering<P> done,
-            Outcomes<P> outcomes,
-            PaceReports reports) {
+            Outcomes<P> outcomes) {
         this.context = context;
         this.mostLive = mostLive;
         this.seed = seed;
@@ -59,10 +54,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
-        this.window = new RetryWindow<>(
-                turn, new WindowSize(context.roundTrips()), reports, live::all, live::size, this::reclaimIfEnded);
-        this.reports = reports;
-        this.hasWindow = context.roundTrips() != null;
+        this.recovery = MemberPace.recovery(context, turn, live, this::reclaimIfEnded);
+        turn.reportResultsTo(recovery);
         this.archive = archive;
         this.stragglers = new Stragglers(context);
         this.retained = retains ? new HashMap<>() : null;
@@ -98,28 +91,18 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             return false;
         }
         live.add(it);
-        if (window.isFull()) {
-            it.machine.startDormant();
-        } else if (hasWindow) {
-            reports.begun(number);
-        }
+        recovery.starting(it);
         turn.of(it).start(input, coins(number), turn.clock());
         reclaimIfEnded(it);
         return true;
     }
 
-    /** Another member has begun the instance, and its timers run. So this one takes part, also without a place. */
+    /** Another member has begun the instance. */
     void begunElsewhere(long number) {
         LiveInstance<P> it = get(number);
-        if (it != null && it.machine.isDormant()) {
-            reports.begun(number);
-            turn.of(it).rouse(turn.clock());
-            reclaimIfEnded(it);
+        if (it != null) {
+            recovery.begunElsewhere(it);
         }
-    }
-
-    WindowSize.Lag lagOf(int process) {
-        return hasWindow ? window.lagOf(process) : WindowSize.Lag.NONE;
     }
 
     void adopt(long number, Object result) {
@@ -130,13 +113,12 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     void recover(Recovered kept, LongFunction<Instance<P>> instances) {
         used = kept.used();
-        if (hasWindow) {
-            window.expectBacklog();
-        }
+        recovery.restarted();
         kept.results().forEach(archive::put);
         kept.live().forEach((number, persisted) -> {
             LiveInstance<P> it = machines.forInstance(number, instances.apply(number));
             live.add(it);
+            recovery.resuming(it);
             turn.of(it).resume(persisted, coins(number), turn.clock());
             reclaimIfEnded(it);
         });
@@ -173,22 +155,10 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     }
 
     void timedOut(LiveInstance<P> it) {
-        if (hasWindow && it.result == null) {
-            if (window.putsOffTimeout(it)) {
-                return;
-            }
-            window.timerRanOut(it);
-            if (!it.machine.isRunning()) {
-                // it has lost and regained its place, and ended in that
-                return;
-            }
-            it.machine.expectWait(window.expectedWait(it));
-        } else if (window.stopsWaiting(it) || (hasWindow && window.sparesQueues(it))) {
+        if (recovery.timerRanOut(it)) {
+            turn.of(it).timedOut(it.timerRound, turn.clock());
             reclaimIfEnded(it);
-            return;
         }
-        turn.of(it).timedOut(it.timerRound, turn.clock());
-        reclaimIfEnded(it);
     }
 
     void abandon(long number) {
@@ -205,9 +175,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         if (it != null) {
             done.told(it);
             turn.of(it).allDone();
-            window.remove(it);
+            recovery.remove(it);
             reclaim(it);
-            window.assignPlaces();
+            recovery.schedule();
         } else {
             release(number);
         }
@@ -224,18 +194,16 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         reclaimIfEnded(it);
     }
 
-    /** Frees the instance if its machine has ended, and its place in the window if it has a result. Call this after each event. */
+    /** Frees the instance if its machine has ended, and lets waiting instances take its place. Call this after each event. */
     void reclaimIfEnded(LiveInstance<P> it) {
-        if (window.isBounded()) {
-            window.update(it);
-        }
+        recovery.update(it);
         if (it.machine.hasEnded()) {
             if (retained != null && it.result != null) {
                 retained.put(it.number, it.result);
             }
             reclaim(it);
         }
-        window.assignPlaces();
+        recovery.schedule();
     }
 
     private void reclaim(LiveInstance<P> it) {
@@ -263,7 +231,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             turn.of(it).stop(End.CRASHED);
             remove(it);
         }
-        window.clear();
+        recovery.clear();
         machines.clear();
         deadlines.clear();
         archive.clear();

@@ -6,8 +6,6 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.progress.PaceReport;
-import dev.earshot.runtime.progress.PaceReports;
-import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -45,8 +43,6 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Lingering<P> done = new Lingering<>();
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
-    /** Null unless the member has a window. */
-    private final PaceReports reports;
 
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
@@ -209,21 +205,11 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.context = ports.context;
         this.environment = ports.environment();
         this.timersPerTick = ports.timersPerTick;
-        this.reports = context.roundTrips() == null ? null : new PaceReports(context.roundTrips());
-        this.outbox = new MemberOutbox(context.n(), environment, ports.transport, reports);
+        this.outbox = new MemberOutbox(context.n(), environment, ports.transport);
         this.outcomes = new Outcomes<>(self(), context::copyOfResult);
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
         this.live = new LiveInstances<>(
-                context,
-                ports.mostLive,
-                ports.archive(),
-                ports.retains,
-                ports.seed,
-                turn,
-                deadlines,
-                done,
-                outcomes,
-                reports);
+                context, ports.mostLive, ports.archive(), ports.retains, ports.seed, turn, deadlines, done, outcomes);
         Joining<P> joining = ports.joining;
         this.router = new MessageRouter<>(
                 context,
@@ -298,7 +284,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
                 suspect(turn.silent().without(Pid.of(from)), now);
             }
             if (turn.buried().contains(from)) {
-                // it may have restarted without a window, and then sends no more reports
+                // it may have restarted under other rules, and then sends no more reports
                 suspectIfBuried(Pid.of(from));
             }
             environment.receive(this, from, batch, now);
@@ -307,8 +293,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void handle(int from, PaceReport report) {
-        if (reports != null && from >= 0 && from < context.n() && from != self()) {
-            reports.received(from, report, turn.clock());
+        if (from >= 0 && from < context.n() && from != self()) {
+            live.recovery.received(from, report);
             suspectIfBuried(Pid.of(from));
             report.begun().forEach(live::begunElsewhere);
         }
@@ -316,7 +302,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** A member that answers later than any timeout is as good as crashed, and would cost the others more than that. */
     private void suspectIfBuried(Pid member) {
-        boolean isBuried = live.lagOf(member.index()) == WindowSize.Lag.BURIED;
+        boolean isBuried = live.recovery.isBuried(member.index());
         if (isBuried && !turn.buried().contains(member)) {
             turn.suspect(turn.silent(), turn.buried().with(member));
             reconsiderAt = Math.min(reconsiderAt, turn.now());
@@ -419,7 +405,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     void syncAndRelease() {
         turn.sync();
         outcomes.tell();
-        outbox.flush(turn.clock());
+        outbox.flush(turn.clock(), live.recovery);
     }
 
     /** The process stops at once and forgets everything, results that it has not told included. */

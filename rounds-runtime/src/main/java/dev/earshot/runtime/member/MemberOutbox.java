@@ -1,7 +1,7 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.progress.PaceReport;
-import dev.earshot.runtime.progress.PaceReports;
+import dev.earshot.runtime.recovery.Recovery;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
@@ -9,8 +9,6 @@ final class MemberOutbox {
     private final int n;
     private final MemberInterceptor<?> environment;
     private final Transport transport;
-    /** Null unless the member has a window. */
-    private final PaceReports reports;
 
     private final Batch[] outgoing;
     private final int[] capacities;
@@ -21,11 +19,11 @@ final class MemberOutbox {
     private int gathered;
     private long posted;
 
-    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport, PaceReports reports) {
+    MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport) {
         this.n = n;
         this.environment = environment;
         this.transport = transport;
-        this.reports = reports;
+
         this.outgoing = new Batch[n];
         this.capacities = new int[n];
         this.spare = new Batch[2 * n];
@@ -60,14 +58,14 @@ final class MemberOutbox {
     }
 
     /** Gives all to the transport, at this time on the clock of the process. */
-    void flush(long clock) {
+    void flush(long clock, Recovery<?> recovery) {
         gathered = 0;
         for (int q = 0; q < n; q++) {
             Batch batch = outgoing[q];
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                PaceReport report = reports == null ? null : reports.toSend(q, clock);
+                PaceReport report = recovery.reportFor(q, clock);
                 if (report != null) {
                     batch.report = report;
                 }

@@ -7,7 +7,6 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.progress.RuntimeRule;
-import dev.earshot.runtime.progress.WindowSize;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -145,7 +144,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         return kind < Batch.PRESENT
                 && from >= 0
                 && from < context.n()
-                && live.lagOf(from) != WindowSize.Lag.NONE
+                && live.recovery.isFarBehind(from)
                 && context.protocol().spec().enforced().isEmpty()
                 && context.protocol().roundOrder().phase(round) < USUAL_PHASES;
     }

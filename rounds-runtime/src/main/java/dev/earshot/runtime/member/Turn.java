@@ -8,6 +8,7 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.recovery.Recovery;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -16,9 +17,6 @@ import java.util.function.LongUnaryOperator;
 
 /** Carries out the effects of the instance whose machine is running. */
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
-    /** About so many instances count for {@link #timeoutWait}. */
-    private static final int RECENT = 8;
-
     private final int self;
     private final int n;
     private final MemberInterceptor<P> environment;
@@ -34,8 +32,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long now;
     private long clock;
     private long lastResultAt = Long.MIN_VALUE;
-    private long leastTimeout;
-    private long timeoutWait;
+    private Recovery<P> recovery;
     private boolean unsynced;
     /** The processes that have long not been heard. */
     private PidSet silent = PidSet.empty();
@@ -102,20 +99,13 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return lastResultAt;
     }
 
-    /** The least first timeout of the instances that have a result; 0 if none has had one. */
-    long leastTimeout() {
-        return leastTimeout;
-    }
-
-    /** The mean first timeout of the instances that have lately got a result; one without an expired timeout counts as 0. */
-    long timeoutWait() {
-        return timeoutWait;
+    /** Call this before the first event. */
+    void reportResultsTo(Recovery<P> pace) {
+        recovery = pace;
     }
 
     private void noteResult() {
-        long first = current.machine.attempt().firstTimeout();
-        leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
-        timeoutWait += ((current.machine.expiredTimeouts() > 0 ? first : 0) - timeoutWait) / RECENT;
+        recovery.decided(current);
         lastResultAt = clock;
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress rules that follow from an algorithm and a policy.
@@ -89,9 +90,12 @@ public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSy
                 && (predicate.toleratesLoss() || predicate.form().dependsOn() == DependsOn.ALIVE);
     }
 
-    /** Whether a member may hold back the timeouts of an instance, whose rounds then follow those of the others. */
-    public boolean hasWindow(RoundPolicy policy) {
-        return has(RuntimeRule.WINDOW) && !isSynchronous && timing(policy, false) == Timing.AS_FALLBACK;
+    /** The rule by which a member may hold back the timeouts of an instance, whose rounds then follow those of the others. */
+    public @Nullable RuntimeRule recovery(RoundPolicy policy) {
+        if (isSynchronous || timing(policy, false) != Timing.AS_FALLBACK) {
+            return null;
+        }
+        return has(RuntimeRule.WINDOW) ? RuntimeRule.WINDOW : null;
     }
 
     /** So many processes include more honest ones than there are liars, if the honest ones are that many. */

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.progress;
 
 /**
- * The times with which two members {@linkplain RoundTrips measure round trips}. Either may be {@link #NONE}.
+ * The times with which two members measure round trips. Either may be {@link #NONE}.
  *
  * @param sent the sender's clock in nanoseconds, which the receiver is to echo
  * @param echo a time that the receiver has sent, plus the nanoseconds for which the sender has kept it

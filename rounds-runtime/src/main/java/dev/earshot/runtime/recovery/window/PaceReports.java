@@ -1,5 +1,7 @@
-package dev.earshot.runtime.progress;
+package dev.earshot.runtime.recovery.window;
 
+import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.runtime.progress.Timestamps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * have begun elsewhere. The messages of an instance may not show that: in LastVoting, only the coordinator gets any at
  * first. If a member that the instance needs kept it dormant, it would time out, and cost several times as much.
  */
-public final class PaceReports {
+final class PaceReports {
     private static final Timestamps NO_TIMES = new Timestamps(Timestamps.NONE, Timestamps.NONE);
 
     private final RoundTrips roundTrips;
@@ -21,17 +23,17 @@ public final class PaceReports {
     private boolean isBounded;
 
     /** For a member that measures these round trips. */
-    public PaceReports(RoundTrips roundTrips) {
+    PaceReports(RoundTrips roundTrips) {
         this.roundTrips = roundTrips;
     }
 
     /** The bound of this member begins or ends. */
-    public void setBounded(boolean bounded) {
+    void setBounded(boolean bounded) {
         isBounded = bounded;
     }
 
     /** This member has sent its first messages in the instance. */
-    public void begun(long number) {
+    void begun(long number) {
         if (untold.isEmpty()) {
             return;
         }
@@ -43,7 +45,8 @@ public final class PaceReports {
     }
 
     /** What a batch that leaves now carries; null for most batches of a busy member. */
-    public @Nullable PaceReport toSend(int to, long now) {
+    @Nullable
+    PaceReport toSend(int to, long now) {
         Timestamps timestamps = roundTrips.toSend(to, now);
         List<Long> numbers = untold.isEmpty() ? null : untold.get(to);
         if (numbers == null || numbers.isEmpty()) {
@@ -54,7 +57,7 @@ public final class PaceReports {
     }
 
     /** The member handles a batch with this report, after all that was queued before it. */
-    public void received(int from, PaceReport report, long now) {
+    void received(int from, PaceReport report, long now) {
         roundTrips.received(from, report.timestamps(), now);
         if (report.isBounded()) {
             untold.computeIfAbsent(from, peer -> new ArrayList<>());

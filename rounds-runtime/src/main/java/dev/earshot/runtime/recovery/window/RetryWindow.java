@@ -1,20 +1,15 @@
-package dev.earshot.runtime.member;
+package dev.earshot.runtime.recovery.window;
 
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.AttemptClock;
-import dev.earshot.runtime.progress.PaceReports;
 import dev.earshot.runtime.progress.ProgressState;
-import dev.earshot.runtime.progress.WindowSize;
+import dev.earshot.runtime.recovery.PacedInstance;
+import dev.earshot.runtime.recovery.PacedMember;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * decided first, all earlier ones rank behind later ones, until one of them is decided. They are then probed
  * in turn, so that a steady load cannot starve them.
  */
-@NullMarked
 final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** The first turn lasts this many timeouts, and each further one twice as many. */
     private static final long TURN = 32;
@@ -49,6 +43,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     /** More instances than this, before the first decision after a restart, are a backlog. */
     private static final int BACKLOG = 8;
 
+    /** About so many instances count for {@link #timeoutWait}. */
+    private static final int RECENT = 8;
+
     /** The ranks of instances, the first one first. */
     private enum Rank {
         PROBE,
@@ -63,7 +60,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** An undecided instance while there is a bound. Its rank changes only while it is in neither set. */
     private static final class Contender<P extends RoundProcess<?, ?>> {
-        final LiveInstance<P> live;
+        final PacedInstance<P> live;
         /** Its number; after a turn, the highest one that was there. */
         long position;
 
@@ -77,7 +74,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         /** Whether it has sent nothing before there was a bound. */
         final boolean isNew;
 
-        Contender(LiveInstance<P> live, long now) {
+        Contender(PacedInstance<P> live, long now) {
             this.isNew = live.machine.attempt().elapsed(now) == 0;
             this.placedAt = now;
             this.timedFrom = now;
@@ -92,14 +89,10 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             .thenComparingLong(it -> it.live.number);
     private final TreeSet<Contender<P>> placed = new TreeSet<>(order);
     private final TreeSet<Contender<P>> waiting = new TreeSet<>(order);
-    private final Map<LiveInstance<P>, Contender<P>> contenders = new HashMap<>();
-    private final Turn<P> turn;
-    private final Supplier<List<LiveInstance<P>>> all;
-    private final Consumer<LiveInstance<P>> afterEvent;
-
-    private final IntSupplier count;
+    private final Map<PacedInstance<P>, Contender<P>> contenders = new HashMap<>();
+    private final PacedMember<P> member;
     private final WindowSize size;
-    private final @Nullable PaceReports reports;
+    private final PaceReports reports;
 
     private boolean isBounded;
     /** An instance that gets a place may be decided at once, and so free it again. */
@@ -119,24 +112,21 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private boolean mayHaveBacklog;
     private long restartedAt;
 
-    /**
-     * @param reports null if the member has no window
-     * @param count gives the size of {@code all}
-     * @param afterEvent is called when the machine of an instance has been given an event
-     */
-    RetryWindow(
-            Turn<P> turn,
-            WindowSize size,
-            @Nullable PaceReports reports,
-            Supplier<List<LiveInstance<P>>> all,
-            IntSupplier count,
-            Consumer<LiveInstance<P>> afterEvent) {
-        this.turn = turn;
+    /** The least first timeout of the instances that have a result; 0 if none has had one. */
+    private long leastTimeout;
+    /** The mean first timeout of the instances that have lately got a result; one without an expired timeout counts as 0. */
+    private long timeoutWait;
+
+    RetryWindow(PacedMember<P> member, WindowSize size, PaceReports reports) {
+        this.member = member;
         this.size = size;
         this.reports = reports;
-        this.all = all;
-        this.count = count;
-        this.afterEvent = afterEvent;
+    }
+
+    void noteResult(PacedInstance<P> it) {
+        long first = it.machine.attempt().firstTimeout();
+        leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
+        timeoutWait += ((it.machine.expiredTimeouts() > 0 ? first : 0) - timeoutWait) / RECENT;
     }
 
     boolean isBounded() {
@@ -145,29 +135,28 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     private void setBounded(boolean bounded) {
         isBounded = bounded;
-        if (reports != null) {
-            reports.setBounded(bounded);
-        }
+        reports.setBounded(bounded);
     }
 
     /** The member has restarted, and may be given all that was proposed meanwhile. */
     void expectBacklog() {
         mayHaveBacklog = true;
-        restartedAt = turn.clock();
+        restartedAt = member.clock();
     }
 
     /** Whether a new instance has to wait. A bound begins if many come between a restart and the first decision. */
     boolean isFull() {
-        mayHaveBacklog &= turn.lastResultAt() < restartedAt;
-        if (mayHaveBacklog && !isBounded && count.getAsInt() > BACKLOG) {
+        mayHaveBacklog &= member.lastResultAt() < restartedAt;
+        if (mayHaveBacklog && !isBounded && member.instanceCount() > BACKLOG) {
             mayHaveBacklog = false;
-            all.get().forEach(it -> size.noteFirstTimeout(it.machine.attempt().firstTimeout()));
+            member.instances()
+                    .forEach(it -> size.noteFirstTimeout(it.machine.attempt().firstTimeout()));
             if (size.firstTimeout() <= TimeoutPolicy.LONGEST.toNanos() / HOPELESS) {
-                probeAt = turn.clock() + PROBE * size.firstTimeout();
+                probeAt = member.clock() + PROBE * size.firstTimeout();
                 isStalled = true;
-                size.outageBegins(0, turn.clock());
+                size.outageBegins(0, member.clock());
                 setBounded(true);
-                all.get().stream()
+                member.instances().stream()
                         .filter(it -> it.result == null && it.machine.isRunning())
                         .forEach(this::enter);
                 bound();
@@ -180,69 +169,69 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
      * The timer of an undecided instance has run out. Returns whether it was set anew, because the instance is only
      * queued behind earlier ones, or waits for its place at other members. A timeout would spoil its first phase.
      */
-    boolean putsOffTimeout(LiveInstance<P> it) {
+    boolean putsOffTimeout(PacedInstance<P> it) {
         Contender<P> contender = isBounded ? contenders.get(it) : null;
         if (contender == null
                 || !contender.isNew
                 || it.machine.expiredTimeouts() > 0
                 || it.number < lastDecided
-                || turn.lastResultAt() <= contender.timedFrom
+                || member.lastResultAt() <= contender.timedFrom
                 || needsTimeouts) {
             return false;
         }
-        long now = turn.clock();
+        long now = member.clock();
         size.waitedInVain();
         contender.timedFrom = now;
         it.machine.attempt().restart(now);
-        turn.setTimerAnew(it, Math.max(it.machine.attempt().firstTimeout(), now - contender.placedAt));
+        member.setTimerAnew(it, Math.max(it.machine.attempt().firstTimeout(), now - contender.placedAt));
         return true;
     }
 
     /** How long the rounds of an instance that has timed out are to wait at least, and to learn from at most; or 0. */
-    long expectedWait(LiveInstance<P> it) {
+    long expectedWait(PacedInstance<P> it) {
         AttemptClock attempt = it.machine.attempt();
         boolean hasQueues = contenders.size() > WindowSize.FEWEST;
         // waits for the stretched timeouts of other members would keep all timeouts stretched
         boolean isStretched = attempt.firstTimeout() > size.firstTimeout();
-        long wait = hasQueues || isStretched ? size.expectedWait(attempt.elapsed(turn.clock()), turn.clock()) : 0;
+        long wait = hasQueues || isStretched ? size.expectedWait(attempt.elapsed(member.clock()), member.clock()) : 0;
         return hasQueues || wait <= attempt.firstTimeout() ? wait : 0;
     }
 
     /** The timer of an undecided instance has run out. The instance may lose its place before it handles that. */
-    void timerRanOut(LiveInstance<P> it) {
-        size.watch(turn.clock());
-        size.noteTimeoutWait(turn.timeoutWait());
-        size.noteLateness(turn.now() - it.deadline);
+    void timerRanOut(PacedInstance<P> it) {
+        size.watch(member.clock());
+        size.noteTimeoutWait(timeoutWait);
+        size.noteLateness(member.now() - it.deadline);
         AttemptClock attempt = it.machine.attempt();
-        long elapsed = attempt.elapsed(turn.clock());
+        long elapsed = attempt.elapsed(member.clock());
         // a load stretches the timeouts, and must not go unnoticed for ten of those
-        if (!attempt.hasTakenTooLong(turn.clock()) && !ProgressState.hasTakenTooLong(elapsed, turn.leastTimeout())) {
+        if (!attempt.hasTakenTooLong(member.clock()) && !ProgressState.hasTakenTooLong(elapsed, leastTimeout)) {
             return;
         }
         boolean isAlone = isAlone(it);
         size.noteFirstTimeout(attempt.firstTimeout());
-        size.noteFirstTimeout(turn.leastTimeout());
+        size.noteFirstTimeout(leastTimeout);
         if (!isAlone && suggestsOutage(it)) {
             if (isStalled) {
-                size.outageLasts(turn.clock());
+                size.outageLasts(member.clock());
             } else {
-                probeAt = turn.clock() + PROBE * size.firstTimeout();
-                size.outageBegins(runningAtLastResult(), turn.clock());
+                probeAt = member.clock() + PROBE * size.firstTimeout();
+                size.outageBegins(runningAtLastResult(), member.clock());
                 isStalled = true;
             }
             bound();
         } else if (!isBounded
-                && count.getAsInt() > WindowSize.FEWEST
-                && size.cutIfLate(count.getAsInt(), turn.now() - it.deadline)) {
+                && member.instanceCount() > WindowSize.FEWEST
+                && size.cutIfLate(member.instanceCount(), member.now() - it.deadline)) {
             bound();
-        } else if (size.cutIfQueued(isBounded ? placed.size() : count.getAsInt(), elapsed, turn.clock())) {
+        } else if (size.cutIfQueued(isBounded ? placed.size() : member.instanceCount(), elapsed, member.clock())) {
             bound();
         }
         Contender<P> contender = contenders.get(it);
         if (contender != null && !waiting.isEmpty() && placed.remove(contender)) {
             if (isAlone && contender.rank != Rank.ALONE) {
                 // it has cost the others nothing, so a stream of such instances must not keep the window small
-                size.decided(contender.places, false, this::running, waiting.size(), turn.clock());
+                size.decided(contender.places, false, this::running, waiting.size(), member.clock());
             }
             if (isAlone) {
                 contender.rank = Rank.ALONE;
@@ -263,51 +252,51 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** How many of the undecided instances were running when the last one was decided. */
     private int runningAtLastResult() {
-        long now = turn.clock();
-        return (int) all.get().stream()
+        long now = member.clock();
+        return (int) member.instances().stream()
                 .filter(it -> it.result == null && !it.machine.attempt().isHeld())
-                .filter(it -> now - it.machine.attempt().elapsed(now) <= turn.lastResultAt())
+                .filter(it -> now - it.machine.attempt().elapsed(now) <= member.lastResultAt())
                 .count();
     }
 
     /** Whether nothing is decided, and a slow network does not explain that. */
-    private boolean suggestsOutage(LiveInstance<P> it) {
+    private boolean suggestsOutage(PacedInstance<P> it) {
         AttemptClock attempt = it.machine.attempt();
-        long elapsed = attempt.elapsed(turn.clock());
+        long elapsed = attempt.elapsed(member.clock());
         long timeouts = elapsed / Math.max(1, attempt.firstTimeout());
-        if (isRecent(turn.lastResultAt(), it) || (isBounded && timeouts < PAUSE)) {
+        if (isRecent(member.lastResultAt(), it) || (isBounded && timeouts < PAUSE)) {
             return false;
         }
-        return !isRecent(turn.majorityHeardAt(), it)
+        return !isRecent(member.majorityHeardAt(), it)
                 || timeouts >= HOPELESS
-                || (!isBounded && size.hasGrowingQueue(elapsed, turn.clock()));
+                || (!isBounded && size.hasGrowingQueue(elapsed, member.clock()));
     }
 
     /** Whether the instance has long been unanswered, although the member hears from a majority. */
-    private boolean isAlone(LiveInstance<P> it) {
-        return it.machine.attempt().hasTakenTooLong(turn.clock())
+    private boolean isAlone(PacedInstance<P> it) {
+        return it.machine.attempt().hasTakenTooLong(member.clock())
                 && !it.machine.hasHeardOthers()
-                && isRecent(turn.majorityHeardAt(), it);
+                && isRecent(member.majorityHeardAt(), it);
     }
 
     /** Whether the time lies in the second half of the instance's attempt. */
-    private boolean isRecent(long time, LiveInstance<P> it) {
-        return time > turn.clock() - it.machine.attempt().elapsed(turn.clock()) / 2;
+    private boolean isRecent(long time, PacedInstance<P> it) {
+        return time > member.clock() - it.machine.attempt().elapsed(member.clock()) / 2;
     }
 
     /** Begins the bound if there is none, and makes the instances wait that exceed it. */
     private void bound() {
         if (!isBounded) {
             setBounded(true);
-            all.get().stream().filter(other -> other.result == null).forEach(this::enter);
+            member.instances().stream().filter(other -> other.result == null).forEach(this::enter);
         }
         while (placed.size() > size.places()) {
             holdLast();
         }
     }
 
-    private void enter(LiveInstance<P> it) {
-        Contender<P> contender = new Contender<>(it, turn.clock());
+    private void enter(PacedInstance<P> it) {
+        Contender<P> contender = new Contender<>(it, member.clock());
         highest = contenders.isEmpty() ? it.number : Math.max(highest, it.number);
         contenders.put(it, contender);
         contender.places = it.machine.attempt().isHeld() ? WindowSize.FEWEST : size.places();
@@ -319,12 +308,12 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
      * The timer of a decided instance has run out. Returns whether that only ends its wait for the laggards, so that it
      * has nothing to handle.
      */
-    boolean stopsWaiting(LiveInstance<P> it) {
+    boolean stopsWaiting(PacedInstance<P> it) {
         if (!isBounded || !contenders.containsKey(it)) {
             return false;
         }
         remove(it);
-        turn.of(it).spareOthers(turn.clock());
+        member.of(it).spareOthers(member.clock());
         return true;
     }
 
@@ -332,22 +321,22 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
      * The timer of a decided instance has run out, with or without a bound. Returns whether it was set anew, because the
      * messages of the instance are probably still in a member's queue. Repeats would keep that member behind for good.
      */
-    boolean sparesQueues(LiveInstance<P> it) {
-        size.noteFirstTimeout(turn.leastTimeout());
-        if (!it.machine.repeatsSoon() || !size.isOverloaded(turn.clock())) {
+    boolean sparesQueues(PacedInstance<P> it) {
+        size.noteFirstTimeout(leastTimeout);
+        if (!it.machine.repeatsSoon() || !size.isOverloaded(member.clock())) {
             return false;
         }
-        turn.of(it).spareOthers(turn.clock());
+        member.of(it).spareOthers(member.clock());
         return true;
     }
 
     WindowSize.Lag lagOf(int process) {
-        size.noteFirstTimeout(turn.leastTimeout());
-        return size.lagOf(process, turn.clock());
+        size.noteFirstTimeout(leastTimeout);
+        return size.lagOf(process, member.clock());
     }
 
     /** The machine of the instance has handled an event, while there is a bound. */
-    void update(LiveInstance<P> it) {
+    void update(PacedInstance<P> it) {
         Contender<P> contender = contenders.get(it);
         if (it.result != null || it.machine.hasEnded()) {
             // a quorum at full speed would bury the others, so a place is kept for them, for at most one timeout
@@ -390,15 +379,15 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private void finish(LiveInstance<P> it) {
+    private void finish(PacedInstance<P> it) {
         remove(it);
         if (!waiting.isEmpty() && it.machine.isRunning()) {
-            turn.of(it).spareOthers(turn.clock());
+            member.of(it).spareOthers(member.clock());
         }
     }
 
     /** The instance has its result, or has ended. */
-    void remove(LiveInstance<P> it) {
+    void remove(PacedInstance<P> it) {
         Contender<P> contender = isBounded() ? contenders.remove(it) : null;
         if (contender == null) {
             return;
@@ -410,18 +399,18 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             return;
         }
         reconsiderRanks(contender, hadPlace);
-        size.noteTimeoutWait(turn.timeoutWait());
+        size.noteTimeoutWait(timeoutWait);
         isStalled = false;
         lastDecided = it.number;
         needsTimeouts = it.machine.expiredTimeouts() > 0;
         if (hadPlace) {
-            size.stayed(turn.clock() - contender.placedAt);
+            size.stayed(member.clock() - contender.placedAt);
         }
         if (hadPlace && !it.machine.hasOutput()) {
             size.caughtUp();
         }
         if (!waiting.isEmpty()) {
-            size.decided(contender.places, !hadPlace || isOutrun(), this::running, waiting.size(), turn.clock());
+            size.decided(contender.places, !hadPlace || isOutrun(), this::running, waiting.size(), member.clock());
         }
     }
 
@@ -443,37 +432,37 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     void assignPlaces() {
         if (isBounded && !isAssigning) {
             isAssigning = true;
-            size.watch(turn.clock());
+            size.watch(member.clock());
             assign();
             isAssigning = false;
         }
     }
 
     private void assign() {
-        if (isStalled && newest != null && turn.clock() >= probeAt && waiting.contains(newest)) {
+        if (isStalled && newest != null && member.clock() >= probeAt && waiting.contains(newest)) {
             setRank(newest, Rank.PROBE);
             newest = null;
-            probeAt = turn.clock() + PROBE * size.firstTimeout();
-        } else if (!isStalled && !waiting.isEmpty() && waiting.last().rank != Rank.USUAL && turn.clock() >= probeAt) {
+            probeAt = member.clock() + PROBE * size.firstTimeout();
+        } else if (!isStalled && !waiting.isEmpty() && waiting.last().rank != Rank.USUAL && member.clock() >= probeAt) {
             waiting.stream()
                     .filter(it -> it.rank == Rank.PASSED)
                     .findFirst()
                     .ifPresent(it -> setRank(it, Rank.RETRIED));
-            probeAt = turn.clock() + PROBE * size.firstTimeout();
+            probeAt = member.clock() + PROBE * size.firstTimeout();
         }
         while (!waiting.isEmpty()) {
             if (placed.size() < size.places()) {
                 releaseFirst();
             } else if (order.compare(waiting.first(), placed.last()) < 0) {
                 holdLast();
-            } else if (isOutrun() && !isStalled && size.isIdle(turn.clock())) {
+            } else if (isOutrun() && !isStalled && size.isIdle(member.clock())) {
                 // the instance sends its messages anyway, and without timers here it would time out elsewhere
                 size.addPlace();
             } else {
                 return;
             }
         }
-        if ((!isStalled || placed.isEmpty()) && !size.isOverloaded(turn.clock())) {
+        if ((!isStalled || placed.isEmpty()) && !size.isOverloaded(member.clock())) {
             clear();
         }
     }
@@ -486,7 +475,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
         placed.remove(last);
         waiting.add(last);
-        turn.of(last.live).holdTimeouts(turn.clock());
+        member.of(last.live).holdTimeouts(member.clock());
     }
 
     private void releaseFirst() {
@@ -499,18 +488,18 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
         if (!first.isNew && first.turns == 0 && (first.rank == Rank.USUAL || first.rank == Rank.RETRIED)) {
             // it has spent its time in the outage
-            first.live.machine.attempt().renew(turn.clock());
+            first.live.machine.attempt().renew(member.clock());
         }
-        if (reports != null && first.live.machine.isDormant()) {
+        if (first.live.machine.isDormant()) {
             reports.begun(first.live.number);
         }
         placed.add(first);
-        first.placedAt = turn.clock();
+        first.placedAt = member.clock();
         first.places = size.places();
-        first.timedFrom = turn.clock();
-        turn.of(first.live).releaseTimeouts(size.expectedWait(0, turn.clock()), turn.clock());
+        first.timedFrom = member.clock();
+        member.of(first.live).releaseTimeouts(size.expectedWait(0, member.clock()), member.clock());
         size.noteLargestTimeout(first.live.machine.largestTimeout());
-        afterEvent.accept(first.live);
+        member.afterEvent(first.live);
     }
 
     /** Ends the bound. No instance may be waiting, unless all have ended. */

@@ -1,4 +1,4 @@
-package dev.earshot.runtime.progress;
+package dev.earshot.runtime.recovery.window;
 
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
-package dev.earshot.runtime.progress;
+package dev.earshot.runtime.recovery.window;
 
-import dev.earshot.runtime.progress.RoundTrips.RoundTrip;
+import dev.earshot.runtime.recovery.window.RoundTrips.RoundTrip;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
@@ -14,9 +14,9 @@ import java.util.function.IntSupplier;
  * it, the factor is the higher the shorter the queue is. With an aim of 300 ms, a queue of 25 ms triples the number,
  * and one of 600 ms halves it. If the backlog grows meanwhile, a {@link GrowthTrial} tests whether the queue is real.
  */
-public final class WindowSize {
+final class WindowSize {
     /** The number after an outage. */
-    public static final int FEWEST = 2;
+    static final int FEWEST = 2;
 
     private static final int MOST = 1 << 24;
 
@@ -52,7 +52,7 @@ public final class WindowSize {
     private static final int REVIEW = 100;
 
     /** By how much the queue of a member exceeds those of a majority. */
-    public enum Lag {
+    enum Lag {
         NONE,
         /** It handles an instance long after the others have decided it. */
         FAR_BEHIND,
@@ -93,28 +93,28 @@ public final class WindowSize {
     private int leastBacklog;
 
     /** It begins without a bound. */
-    public WindowSize(RoundTrips roundTrips) {
+    WindowSize(RoundTrips roundTrips) {
         this.roundTrips = roundTrips;
         this.trial = new GrowthTrial(roundTrips);
     }
 
     /** The current number. */
-    public int places() {
+    int places() {
         return (int) places;
     }
 
     /** An instance has had this first timeout; 0 if none. The least one counts, since a load stretches them. */
-    public void noteFirstTimeout(long nanos) {
+    void noteFirstTimeout(long nanos) {
         firstTimeout = nanos > 0 ? Math.min(firstTimeout, nanos) : firstTimeout;
     }
 
     /** Whether members that instances do without may slow them down, so that they are not buried. */
-    public boolean sparesLaggards() {
+    boolean sparesLaggards() {
         return sparesLaggards;
     }
 
     /** The least first timeout so far. */
-    public long firstTimeout() {
+    long firstTimeout() {
         return firstTimeout;
     }
 
@@ -122,12 +122,12 @@ public final class WindowSize {
      * Recent instances have waited this long for a timeout, on average. They then come in bursts, and the group would
      * be idle between those unless they may queue for half of that time.
      */
-    public void noteTimeoutWait(long nanos) {
+    void noteTimeoutWait(long nanos) {
         burst = nanos / 2;
     }
 
     /** The policy backs off at least to this timeout. */
-    public void noteLargestTimeout(long nanos) {
+    void noteLargestTimeout(long nanos) {
         largestTimeout = nanos;
     }
 
@@ -168,7 +168,7 @@ public final class WindowSize {
      *
      * @param instanceNanos how long the instance has taken that gives reason to ask
      */
-    public boolean hasGrowingQueue(long instanceNanos, long now) {
+    boolean hasGrowingQueue(long instanceNanos, long now) {
         RoundTrip trip = roundTrip(instanceNanos, now).orElse(null);
         if (trip == null || trip.standing() <= atLeastNoticeable(firstTimeout, trip)) {
             shortestQueue = Long.MAX_VALUE;
@@ -180,7 +180,7 @@ public final class WindowSize {
     }
 
     /** Whether any member has a queue that could make a first timeout run out. The next bound would spare a laggard anew. */
-    public boolean isOverloaded(long now) {
+    boolean isOverloaded(long now) {
         return roundTrips
                 .mostQueued(stay, Long.MAX_VALUE, now)
                 .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
@@ -188,7 +188,7 @@ public final class WindowSize {
     }
 
     /** How far that member is behind, as measured lately. */
-    public Lag lagOf(int member, long now) {
+    Lag lagOf(int member, long now) {
         if (firstTimeout > Long.MAX_VALUE / BURIED || !roundTrips.isBehind(member, FAR_BEHIND * firstTimeout, now)) {
             return Lag.NONE;
         }
@@ -197,7 +197,7 @@ public final class WindowSize {
     }
 
     /** How long a round may have to wait for messages that are not lost, in an instance that has taken this long. */
-    public long expectedWait(long instanceNanos, long now) {
+    long expectedWait(long instanceNanos, long now) {
         return roundTrip(Math.max(stay, instanceNanos), now)
                 .map(it -> 2 * it.longest())
                 .orElse(0L);
@@ -208,7 +208,7 @@ public final class WindowSize {
      *
      * @param running how many instances ran when the last one was decided; they keep their places if nothing queued
      */
-    public void outageBegins(int running, long now) {
+    void outageBegins(int running, long now) {
         places = Math.max(FEWEST, Math.min(places, running));
         if (!hadQueue(now)) {
             roundTrips.outageBegins();
@@ -224,7 +224,7 @@ public final class WindowSize {
     }
 
     /** Still nothing is decided. */
-    public void outageLasts(long now) {
+    void outageLasts(long now) {
         places = hadQueue(now) ? FEWEST : places;
         trial.reset();
         backlogAtReview = -1;
@@ -237,7 +237,7 @@ public final class WindowSize {
      * @param running how many instances make those queues
      * @return whether the number was cut
      */
-    public boolean cutIfQueued(int running, long instanceNanos, long now) {
+    boolean cutIfQueued(int running, long instanceNanos, long now) {
         if (places == MOST && !hasGrowingQueue(instanceNanos, now)) {
             return false;
         }
@@ -252,22 +252,22 @@ public final class WindowSize {
     }
 
     /** An instance has timed out, or there is a bound. */
-    public void watch(long now) {
+    void watch(long now) {
         roundTrips.watch(now);
     }
 
     /** An instance with a place has waited a whole timeout for earlier ones, or for its place at other members. */
-    public void waitedInVain() {
+    void waitedInVain() {
         places = Math.max(FEWEST, places - 1);
     }
 
     /** Another member runs more instances, and messages do not queue. */
-    public void addPlace() {
+    void addPlace() {
         places++;
     }
 
     /** Whether no member that counts has a queue that could make a first timeout run out. */
-    public boolean isIdle(long now) {
+    boolean isIdle(long now) {
         return roundTrip(stay, now)
                 .filter(it -> it.standing() > atLeastNoticeable(firstTimeout / PART, it))
                 .isEmpty();
@@ -279,7 +279,7 @@ public final class WindowSize {
      *
      * @return whether the number was cut
      */
-    public boolean cutIfLate(int running, long lateNanos) {
+    boolean cutIfLate(int running, long lateNanos) {
         if (lateNanos <= Math.max(burst, Math.max(LEAST_AIM_NANOS, AIM * firstTimeout))) {
             return false;
         }
@@ -289,7 +289,7 @@ public final class WindowSize {
     }
 
     /** The bound ends. */
-    public void lift() {
+    void lift() {
         places = MOST;
         hasSeenLimit = false;
         shortestQueue = Long.MAX_VALUE;
@@ -299,17 +299,17 @@ public final class WindowSize {
     }
 
     /** An instance has had its place for so long, and has its result. */
-    public void stayed(long nanos) {
+    void stayed(long nanos) {
         stay = Math.max(nanos, stay - stay / DECAY);
     }
 
     /** A timer is handled this long after its time. */
-    public void noteLateness(long nanos) {
+    void noteLateness(long nanos) {
         wasLate |= nanos > firstTimeout;
     }
 
     /** An instance with a place has been told its result. */
-    public void caughtUp() {
+    void caughtUp() {
         caughtUp++;
     }
 
@@ -321,7 +321,7 @@ public final class WindowSize {
      * @param running gives the number of instances that this member or another has begun
      * @param backlog how many instances wait
      */
-    public void decided(int placesThen, boolean isOutrun, IntSupplier running, int backlog, long now) {
+    void decided(int placesThen, boolean isOutrun, IntSupplier running, int backlog, long now) {
         hasSeenLimit &= !trial.stands(places(), () -> isHeldBack(now), now);
         review(running, backlog, now);
         Optional<RoundTrip> trip = roundTrip(stay, now);

@@ -1,7 +1,8 @@
-package dev.earshot.runtime.progress;
+package dev.earshot.runtime.recovery.window;
 
 import static dev.earshot.runtime.progress.Timestamps.NONE;
 
+import dev.earshot.runtime.progress.Timestamps;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The times ride on messages that are sent anyway. They are nanoseconds, and each is compared only with the clock
  * that gave it.
  */
-public final class RoundTrips {
+final class RoundTrips {
     /** A member sends each other one its time at most once in this period, and in the longer one while all is well. */
     private static final long SPACING = 20_000_000;
 
@@ -40,7 +41,7 @@ public final class RoundTrips {
      * @param rise by how much they exceed the usual variation; it shows short bursts too
      * @param longest the longest of them
      */
-    public record RoundTrip(long least, long standing, long rise, long longest) {}
+    record RoundTrip(long least, long standing, long rise, long longest) {}
 
     private static final class Peer {
         long sentAt = NONE;
@@ -105,7 +106,7 @@ public final class RoundTrips {
     private long watchUntil = Long.MIN_VALUE;
 
     /** For a member of a group of n. */
-    public RoundTrips(int n) {
+    RoundTrips(int n) {
         peers = new Peer[n];
         plainUntil = new long[n];
         Arrays.setAll(peers, q -> new Peer());
@@ -113,7 +114,7 @@ public final class RoundTrips {
     }
 
     /** There is a sign of trouble, so the next round trips are measured often. */
-    public void watch(long now) {
+    void watch(long now) {
         if (now >= watchUntil) {
             Arrays.fill(plainUntil, Long.MIN_VALUE);
         }
@@ -121,7 +122,8 @@ public final class RoundTrips {
     }
 
     /** The times for a batch that leaves now; null for most batches of a busy member. */
-    public @Nullable Timestamps toSend(int to, long now) {
+    @Nullable
+    Timestamps toSend(int to, long now) {
         return now < plainUntil[to] ? null : timestamps(to, now);
     }
 
@@ -137,7 +139,7 @@ public final class RoundTrips {
     }
 
     /** The member handles a batch with these times, after all that was queued before it. */
-    public void received(int from, Timestamps timestamps, long now) {
+    void received(int from, Timestamps timestamps, long now) {
         Peer peer = peers[from];
         if (timestamps.sent() != NONE) {
             peer.offset = timestamps.sent() - now;
@@ -159,7 +161,7 @@ public final class RoundTrips {
      * @param lately for how long a measure counts, beyond the time that it takes to renew it
      * @param longestQueue a member with a longer standing queue counts only if all have one
      */
-    public Optional<RoundTrip> mostQueued(long lately, long longestQueue, long now) {
+    Optional<RoundTrip> mostQueued(long lately, long longestQueue, long now) {
         RoundTrip most = null;
         RoundTrip quickest = null;
         for (Peer peer : peers) {

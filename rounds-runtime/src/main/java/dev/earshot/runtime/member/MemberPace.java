@@ -1,0 +1,72 @@
+package dev.earshot.runtime.member;
+
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.RoundMachine;
+import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.recovery.PacedInstance;
+import dev.earshot.runtime.recovery.PacedMember;
+import dev.earshot.runtime.recovery.Recovery;
+import dev.earshot.runtime.recovery.window.WindowRecovery;
+import dev.earshot.specs.RoundProcess;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Shows a member to its {@link Recovery}, which hands back only the instances that it was given. */
+@NullMarked
+record MemberPace<P extends RoundProcess<?, ?>>(
+        Turn<P> turn, LiveInstance.Table<P> live, Consumer<LiveInstance<P>> reclaim) implements PacedMember<P> {
+    /** The recovery that the rules of the process ask for. */
+    static <P extends RoundProcess<?, ?>> Recovery<P> recovery(
+            ProcessContext<P> context, Turn<P> turn, LiveInstance.Table<P> live, Consumer<LiveInstance<P>> reclaim) {
+        PacedMember<P> member = new MemberPace<>(turn, live, reclaim);
+        return context.recovery() == RuntimeRule.WINDOW
+                ? new WindowRecovery<>(context.n(), member)
+                : new Recovery<>() {};
+    }
+
+    @Override
+    public long now() {
+        return turn.now();
+    }
+
+    @Override
+    public long clock() {
+        return turn.clock();
+    }
+
+    @Override
+    public long majorityHeardAt() {
+        return turn.majorityHeardAt();
+    }
+
+    @Override
+    public long lastResultAt() {
+        return turn.lastResultAt();
+    }
+
+    @Override
+    public RoundMachine<P> of(PacedInstance<P> it) {
+        return turn.of((LiveInstance<P>) it);
+    }
+
+    @Override
+    public void afterEvent(PacedInstance<P> it) {
+        reclaim.accept((LiveInstance<P>) it);
+    }
+
+    @Override
+    public void setTimerAnew(PacedInstance<P> it, long nanos) {
+        turn.setTimerAnew((LiveInstance<P>) it, nanos);
+    }
+
+    @Override
+    public List<LiveInstance<P>> instances() {
+        return live.all();
+    }
+
+    @Override
+    public int instanceCount() {
+        return live.size();
+    }
+}
