@@ -320,8 +320,8 @@ class CommandLineSurfaceTest {
                 Files.readAllLines(list).stream()
                         // the defaults for catching up, the timeout and the rules have changed, which affects times
                         // only
-                        .map(fact -> fact.matches(".*rules:? (starts as|states the default|defaults to) '?0\\.6'?")
-                                ? fact.replace("0.6", "0.7")
+                        .map(fact -> fact.matches(".*rules:? (starts as|states the default|defaults to) '?0\\.[67]'?")
+                                ? fact.replaceFirst("0\\.[67]", "0.8")
                                 : fact)
                         .map(fact -> fact.matches(".*catch-up.* (starts as|default|defaults to) '?first'?")
                                 ? fact.replace("first", "swift")

@@ -14,7 +14,8 @@ public final class LegacyDefaults {
             Map.entry(Key.TIMEOUT, "backoff(100ms, factor 2, cap 2s)"),
             Map.entry(Key.CATCH_UP, "first"),
             Map.entry(Key.RULES, Key.RULES.ifUnnamed()),
-            Map.entry(Key.RULES, "0.6"));
+            Map.entry(Key.RULES, "0.6"),
+            Map.entry(Key.RULES, "0.7"));
 
     private LegacyDefaults() {}
 

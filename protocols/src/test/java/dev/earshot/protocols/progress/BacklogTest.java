@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Where messages cost time, the backlog that a loaded group is left with. {@code -Dseeds.first} chooses other networks
- * for the comparison with the rules of 0.6.
+ * for the comparison with the rules of 0.7.
  */
 @NullMarked
 class BacklogTest {
@@ -102,7 +102,7 @@ class BacklogTest {
 
     @Tag("heavy")
     @Test
-    void on_random_networks_far_more_groups_recover_than_under_the_rules_of_0_6() {
+    void on_random_networks_far_more_groups_recover_than_under_the_window() {
         int count = 300;
         long first = Long.getLong("seeds.first", 0);
         int behind = 0;
@@ -111,8 +111,8 @@ class BacklogTest {
         List<Scenario> worse = new ArrayList<>();
         for (long seed = first; seed < first + count; seed++) {
             Scenario scenario = Scenario.of(seed);
-            double now = scenario.backlog("0.7").undecided();
-            double before = scenario.backlog("0.6").undecided();
+            double now = scenario.backlog("0.8").undecided();
+            double before = scenario.backlog("0.7").undecided();
             behind += now > LONG ? 1 : 0;
             behindBefore += before > LONG ? 1 : 0;
             better += isMuchLonger(before, now) ? 1 : 0;
@@ -121,10 +121,10 @@ class BacklogTest {
             }
         }
         System.out.printf(
-                "not recovered: %d, and %d under 0.6; much better: %d; much worse: %d, %s%n",
+                "not recovered: %d, and %d under 0.7; much better: %d; much worse: %d, %s%n",
                 behind, behindBefore, better, worse.size(), worse);
 
-        assertThat(behind).isLessThan(behindBefore * 2 / 3);
+        assertThat(behind).isLessThanOrEqualTo(behindBefore / 2);
         assertThat(worse).hasSizeLessThan(count / 30);
     }
 
@@ -134,11 +134,11 @@ class BacklogTest {
 
     @Tag("medium")
     @Test
-    void members_begin_an_instance_together_although_their_windows_differ() {
+    void a_group_recovers_on_a_network_with_long_and_uneven_delays() {
         Scenario scenario = new Scenario(
                 "Paxos", 4, 4.8, "delay: uniform(1ms, 1000ms)", "order: fifo", "compute: 20ms", outage(4, 5));
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(LONG);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(LONG);
     }
 
     /** The first round of OneThirdRule waits for all, so after a crash that nobody suspects, each instance times out. */
@@ -148,7 +148,7 @@ class BacklogTest {
         Scenario scenario = new Scenario(
                 "OneThirdRule", 5, 7.78, "delay: uniform(1ms, 80ms)", "compute: 10ms", "crash: p0@9s", outage(5, 5));
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(5);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(5);
     }
 
     @Tag("medium")
@@ -162,7 +162,7 @@ class BacklogTest {
                 "order: fifo",
                 "compute: 10ms + p3 50ms");
 
-        assertThat(scenario.backlog("0.7").undecided()).isLessThan(LONG);
+        assertThat(scenario.backlog("0.8").undecided()).isLessThan(LONG);
     }
 
     @Tag("medium")
@@ -170,7 +170,7 @@ class BacklogTest {
     void rounds_do_not_wait_for_a_member_whose_queue_is_longer_than_any_timeout() {
         Scenario scenario = new Scenario("OneThirdRule", 5, 11, "delay: 1ms", "compute: 5ms + p1 50ms");
 
-        assertThat(scenario.backlog("0.7").undecided()).isLessThan(1);
+        assertThat(scenario.backlog("0.8").undecided()).isLessThan(1);
     }
 
     @Tag("medium")
@@ -179,7 +179,7 @@ class BacklogTest {
         Scenario scenario =
                 new Scenario("ChandraToueg", 3, 4, "delay: 80ms", "compute: 10ms", "order: fifo", "pause: p0@10s..30s");
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(1);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(1);
     }
 
     @Tag("medium")
@@ -194,7 +194,7 @@ class BacklogTest {
                 "later-delay: 5ms + p1 <-> all 300ms",
                 "partition: p1 | p0 p2@12s..22s");
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(1);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(1);
     }
 
     @Tag("medium")
@@ -202,7 +202,7 @@ class BacklogTest {
     void a_member_with_a_long_queue_is_not_told_results_that_it_is_about_to_compute() {
         Scenario scenario = new Scenario("Paxos", 3, 14, "delay: 150ms", "compute: 10ms", outage(3, 15));
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(1);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(1);
     }
 
     @Tag("medium")
@@ -210,6 +210,6 @@ class BacklogTest {
     void nor_do_decided_instances_repeat_their_messages_to_it() {
         Scenario scenario = new Scenario("OneThirdRule", 5, 0.28, "delay: 300ms", "compute: 20ms + p0 200ms");
 
-        assertThat(scenario.backlog("0.7").open()).isLessThan(4);
+        assertThat(scenario.backlog("0.8").open()).isLessThan(4);
     }
 }

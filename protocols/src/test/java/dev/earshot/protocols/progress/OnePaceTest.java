@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the rules of 0.7 achieve in virtual time, and that each of them is needed. */
+/** What the rules on pace achieve in virtual time, and that each of them is needed. */
 @NullMarked
 class OnePaceTest {
     private static final String HUB = "delay: 1ms + p0 p1 <-> p2 p3 30ms";
@@ -61,9 +61,9 @@ class OnePaceTest {
                 "timeout: elastic(100ms, 2, 2s) + p4 100ms"
             })
     void one_process_delays_the_others_by_at_most_twice_what_its_crash_would(String quirk) {
-        double crashed = secondsOfFour(run("LastVoting", 5, "0.7", "delay: 400ms", "crash: p4"));
+        double crashed = secondsOfFour(run("LastVoting", 5, "0.8", "delay: 400ms", "crash: p4"));
 
-        assertThat(secondsOfFour(run("LastVoting", 5, "0.7", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
+        assertThat(secondsOfFour(run("LastVoting", 5, "0.8", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
                 .isLessThanOrEqualTo(2 * crashed);
         assertThat(secondsOfFour(run("LastVoting", 5, "0.6", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
                 .isInfinite();
@@ -73,9 +73,9 @@ class OnePaceTest {
     @Test
     void without_the_pace_of_the_majority_a_fast_clock_sets_it() {
         assertThat(secondsOfFour(
-                        run("LastVoting", 5, "0.7 - majority-pace", "delay: 300ms", "clocks: p4 100", "limit: 6s")))
+                        run("LastVoting", 5, "0.8 - majority-pace", "delay: 300ms", "clocks: p4 100", "limit: 6s")))
                 .isInfinite();
-        assertThat(secondsOfFour(run("LastVoting", 5, "0.7", "delay: 300ms", "clocks: p4 100", "limit: 6s")))
+        assertThat(secondsOfFour(run("LastVoting", 5, "0.8", "delay: 300ms", "clocks: p4 100", "limit: 6s")))
                 .isFinite();
     }
 
@@ -84,8 +84,8 @@ class OnePaceTest {
     void a_fast_clock_does_not_rush_quick_rounds_either(String algorithm) {
         String[] fast = {"delay: 40ms", "clocks: p4 100", "limit: 400ms"};
 
-        assertThat(secondsOfFour(run(algorithm, 5, "0.7", fast))).isLessThan(0.2);
-        assertThat(secondsOfFour(run(algorithm, 5, "0.7 - majority-pace", fast)))
+        assertThat(secondsOfFour(run(algorithm, 5, "0.8", fast))).isLessThan(0.2);
+        assertThat(secondsOfFour(run(algorithm, 5, "0.8 - majority-pace", fast)))
                 .isInfinite();
     }
 
@@ -95,7 +95,7 @@ class OnePaceTest {
         SingleInstance<?> run = run(
                 "LastVoting",
                 5,
-                "0.7",
+                "0.8",
                 "delay: 10ms + p0 -> p1 400ms + p1 -> p3 380ms + p1 -> p2 p4 400ms + p2 -> p1 390ms + p3 -> p4 90ms"
                         + " + p4 -> p3 100ms",
                 "partition: cut(p0 p2 -> p1 p4)@0ms..118930ms + cut(p3 -> p2)@0ms..59465ms",
@@ -131,22 +131,22 @@ class OnePaceTest {
             "limit: 160s"
         };
 
-        assertThat(run("OneStepPaxos", 4, "0.7", lines).isDecided()).isTrue();
+        assertThat(run("OneStepPaxos", 4, "0.8", lines).isDecided()).isTrue();
     }
 
     @Test
     void a_process_that_is_back_need_not_wait_for_a_repeat() {
         String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};
 
-        assertThat(run("OneThirdRule", 4, "0.7", lines).isDecided()).isTrue();
-        assertThat(run("OneThirdRule", 4, "0.7 - grace", lines).isDecided()).isFalse();
+        assertThat(run("OneThirdRule", 4, "0.8", lines).isDecided()).isTrue();
+        assertThat(run("OneThirdRule", 4, "0.8 - grace", lines).isDecided()).isFalse();
     }
 
     @Test
     void half_of_the_group_falls_into_step_although_it_is_less_than_two_rounds_apart() {
         String[] lines = {"crash: p3 + p2 + p1@0ms..317ms", "journal: 0ms", "limit: 120s"};
 
-        assertThat(run("CentralLock", 4, "0.7", lines).isDecided()).isTrue();
+        assertThat(run("CentralLock", 4, "0.8", lines).isDecided()).isTrue();
     }
 
     @Test
@@ -154,7 +154,7 @@ class OnePaceTest {
         SingleInstance<?> run = run(
                 "OneThirdRule",
                 5,
-                "0.7",
+                "0.8",
                 "delay: 40ms",
                 "crash: p0",
                 "pause: p1@0s..600s + p2@0s..600s + p3@0s..600s",
@@ -168,7 +168,7 @@ class OnePaceTest {
     @ValueSource(ints = {17, 33})
     void a_large_group_on_a_slow_network_needs_little_more_than_quick_rounds_alone(int n) {
         SingleInstance<?> quick = run("LastVoting", n, "0.5", "delay: 900ms");
-        SingleInstance<?> timed = run("LastVoting", n, "0.7", "delay: 900ms");
+        SingleInstance<?> timed = run("LastVoting", n, "0.8", "delay: 900ms");
 
         assertThat(timed.last()).isBetween(0L, quick.last() * 3 / 2);
         assertThat(timed.messages()).isLessThan(quick.messages() * 3 / 2);
@@ -179,10 +179,10 @@ class OnePaceTest {
     void that_takes_timed_rounds_at_once_and_late_repeats() {
         SingleInstance<?> quick = run("LastVoting", 17, "0.5", "delay: 900ms");
 
-        assertThat(run("LastVoting", 17, "0.7 - timed-at-once", "delay: 900ms", "limit: 14s")
+        assertThat(run("LastVoting", 17, "0.8 - timed-at-once", "delay: 900ms", "limit: 14s")
                         .isDecided())
                 .isFalse();
-        assertThat(run("LastVoting", 17, "0.7 - late-repeats", "delay: 900ms").messages())
+        assertThat(run("LastVoting", 17, "0.8 - late-repeats", "delay: 900ms").messages())
                 .isGreaterThan(quick.messages() * 3 / 2);
     }
 
@@ -202,18 +202,18 @@ class OnePaceTest {
     @Test
     void later_instances_wait_as_long_as_the_first_has_had_to() {
         Later never = Later.of(setting("OneThirdRule", 5, HUB, "catch-up: never"));
-        Later later = Later.of(setting("OneThirdRule", 5, HUB, "rules: 0.7"));
+        Later later = Later.of(setting("OneThirdRule", 5, HUB, "rules: 0.8"));
 
         assertThat(later.seconds()).isLessThan(2 * never.seconds());
         assertThat(later.messages()).isLessThan(2 * never.messages());
-        assertThat(Later.of(setting("OneThirdRule", 5, HUB, "rules: 0.7 - memory"))
+        assertThat(Later.of(setting("OneThirdRule", 5, HUB, "rules: 0.8 - memory"))
                         .seconds())
                 .isGreaterThan(1);
     }
 
     @Test
     void they_begin_with_the_timeout_that_it_has_needed() {
-        assertThat(Later.of(setting("LastVoting", 5, "delay: 900ms", "timeout: backoff(100ms, 2, 2s)", "rules: 0.7"))
+        assertThat(Later.of(setting("LastVoting", 5, "delay: 900ms", "timeout: backoff(100ms, 2, 2s)", "rules: 0.8"))
                         .seconds())
                 .isLessThan(4.5 * 0.9);
     }
@@ -221,15 +221,15 @@ class OnePaceTest {
     @Tag("medium")
     @Test
     void they_fall_back_early_if_its_rounds_have_closed_too_early() {
-        assertThat(Later.of(setting("OneThirdRule", 4, HUB, "close: first(2)", "rules: 0.7"))
+        assertThat(Later.of(setting("OneThirdRule", 4, HUB, "close: first(2)", "rules: 0.8"))
                         .seconds())
                 .isLessThan(0.2);
     }
 
     @Test
     void they_do_not_wait_in_timed_rounds_for_a_process_that_it_has_missed() {
-        Later remembering = Later.of(setting("LastVoting", 7, "crash: p0 + p1 + p2", "rules: 0.7"));
-        Later forgetting = Later.of(setting("LastVoting", 7, "crash: p0 + p1 + p2", "rules: 0.7 - memory"));
+        Later remembering = Later.of(setting("LastVoting", 7, "crash: p0 + p1 + p2", "rules: 0.8"));
+        Later forgetting = Later.of(setting("LastVoting", 7, "crash: p0 + p1 + p2", "rules: 0.8 - memory"));
 
         assertThat(remembering.seconds()).isLessThan(forgetting.seconds() - 0.1);
     }
@@ -238,8 +238,8 @@ class OnePaceTest {
     void a_crash_at_the_end_of_an_outage_costs_a_grace_and_not_two_of_the_largest_timeouts() {
         String[] lines = {"partition: p0 p1 | p2 p3@0s..20s", "crash: p0@20s", "limit: 22500ms"};
 
-        assertThat(run("OneThirdRule", 5, "0.7", lines).isDecided()).isTrue();
-        assertThat(run("OneThirdRule", 5, "0.7 - grace", lines).isDecided()).isFalse();
+        assertThat(run("OneThirdRule", 5, "0.8", lines).isDecided()).isTrue();
+        assertThat(run("OneThirdRule", 5, "0.8 - grace", lines).isDecided()).isFalse();
     }
 
     @Tag("heavy")
@@ -248,7 +248,7 @@ class OnePaceTest {
     void no_searched_quirk_stalls_a_group(String algorithm) {
         Found found = Schedules.searchWith(
                 EnumSet.allOf(Quirk.Kind.class),
-                setting(algorithm, 5, "rules: 0.7"),
+                setting(algorithm, 5, "rules: 0.8"),
                 400,
                 Long.getLong("seeds.first", 0),
                 1_000);
@@ -259,7 +259,7 @@ class OnePaceTest {
     @Tag("heavy")
     @Test
     void no_searched_outage_stalls_a_group_under_load() {
-        Found found = Schedules.searchLoaded(setting("LastVoting", 5, "rules: 0.7"), 0, 30);
+        Found found = Schedules.searchLoaded(setting("LastVoting", 5, "rules: 0.8"), 0, 30);
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
@@ -272,7 +272,7 @@ class OnePaceTest {
         Protocol<?> protocol = setting(algorithm, 5).protocol();
         List<Object> inputs = protocol.someInputs(5);
         List<RuleSet> rules = IntStream.range(0, 5)
-                .mapToObj(p -> p < upgraded ? RuleSet.RELEASE_0_7 : RuleSet.RELEASE_0_6)
+                .mapToObj(p -> p < upgraded ? RuleSet.RELEASE_0_8 : RuleSet.RELEASE_0_6)
                 .toList();
         FaultScheduleSpace schedules = new FaultScheduleSpace(
                 protocol,

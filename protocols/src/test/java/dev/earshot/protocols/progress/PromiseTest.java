@@ -144,7 +144,7 @@ class PromiseTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"0.6, 2s", "0.7, 'elastic(100ms, 2, 2s)'"})
+    @CsvSource({"0.6, 2s", "0.8, 'elastic(100ms, 2, 2s)'"})
     void it_is_kept_with_delays_of_nearly_half_the_timeout(String rules, String timeout) {
         check(3, 960, 40, timeout, rules);
     }
@@ -165,7 +165,7 @@ class PromiseTest {
             })
     void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
         check(n, boundMillis, 400, timeout, "0.6");
-        check(n, boundMillis, 200, timeout, "0.7");
+        check(n, boundMillis, 200, timeout, "0.8");
     }
 
     @Tag("heavy")

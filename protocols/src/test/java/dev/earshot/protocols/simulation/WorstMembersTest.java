@@ -214,7 +214,7 @@ class WorstMembersTest {
     @Tag("heavy")
     @Test
     void but_not_under_those_of_0_7() {
-        WorstScheduleSearch.Found found = searchWithQuirks(RuleSet.RELEASE_0_7, 200);
+        WorstScheduleSearch.Found found = searchWithQuirks(RuleSet.DEFAULT, 200);
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.progress.SentMessageArchive;
+import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.PidSet;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ final class Outbound {
     private Past past;
     private Outgoing<Object> out;
     private int round = -1;
+    /** The only receiver of the last messages, if they had just one. */
+    int receiver = TimeoutFloor.NOBODY;
 
     /**
      * Of process {@code self}.
@@ -69,6 +72,7 @@ final class Outbound {
     void clear() {
         out.clear();
         round = -1;
+        receiver = TimeoutFloor.NOBODY;
         announces = announcesAlways;
         past = ownPast;
         if (past != null) {
@@ -139,6 +143,12 @@ final class Outbound {
     /** Sends the other processes what the current round has for them. */
     void transmit(Effects effects, SenderStatus progress) {
         int only = out.onlyDestination();
+        if (announces != announcesAlways) {
+            // an instance that has fallen back hears from all
+            receiver = TimeoutFloor.NOBODY;
+        } else if (!out.isSilent()) {
+            receiver = only < 0 ? TimeoutFloor.NOBODY : only;
+        }
         if (out.isBroadcast() || out.isSilent()) {
             Object payload = out.isSilent() ? nothing() : out.to(self);
             if (payload != null && n > 1) {

@@ -81,7 +81,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final NetworkMemory memory;
 
     /** The rule by which the member paces its instances; null if it leaves each to itself. */
-    final RuntimeRule recovery;
+    private final RuntimeRule recovery;
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;

@@ -2,6 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.progress.AttemptClock;
+import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -295,6 +296,26 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public void expectWait(long nanos) {
         expect(nanos);
+    }
+
+    /**
+     * From now on no timeout is shorter than this says, also in later instances.
+     *
+     * @hidden
+     */
+    @Internal
+    public void setTimeoutFloor(TimeoutFloor least) {
+        floor = least;
+    }
+
+    /**
+     * The timeout that was set last, in nanoseconds.
+     *
+     * @hidden
+     */
+    @Internal
+    public long runningTimeout() {
+        return timeout;
     }
 
     /**

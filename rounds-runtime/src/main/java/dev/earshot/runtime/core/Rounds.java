@@ -11,6 +11,7 @@ import dev.earshot.runtime.progress.ProgressState;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.SentMessageArchive;
 import dev.earshot.runtime.progress.SwiftPacer;
+import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
@@ -104,10 +105,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     long startedAt;
 
+    /** Null unless the member has flow control. */
+    TimeoutFloor floor;
+
     /** The timeout that is running, and its end. */
-    private long timeout;
+    long timeout;
 
     private long deadline;
+
+    /** Whether the floor has set that timeout, and not the policy. */
+    private boolean isRaised;
 
     private boolean armed;
     boolean expired;
@@ -536,6 +543,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** A timeout would spoil a round whose messages are only queued, and add to the queues. */
     private boolean stretchesTimeout() {
         long much = timeout + timeout / 4;
+        if (floor() > much) {
+            armAnew();
+            return true;
+        }
         if (expectedWait <= much || afterwards.hasBegun() || timing.nanosAtLeast(current, kind, expectedWait) <= much) {
             return false;
         }
@@ -543,6 +554,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         attempt.renew(now);
         arm();
         return true;
+    }
+
+    private void armAnew() {
+        attempt.renew(now);
+        arm();
+        setAlarm();
+    }
+
+    private long floor() {
+        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), outbound.receiver);
     }
 
     /** A part of a timed round's timeout is over. */
@@ -623,8 +644,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         suspects = !effects.suspected().isEmpty();
     }
 
-    /** Other processes are suspected than before. */
+    /** Other processes are suspected than before, or the floor has fallen. */
     void settleAnew() {
+        if (armed && isRaised && 2 * floor() < deadline - now) {
+            armAnew();
+        }
         noteSuspects();
         if (context.suspicion.applies(effects.suspected()) && !(afterwards.hasBegun() && leaveIfUnneeded())) {
             settle();
@@ -645,7 +669,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         isInterrupted |= !isDormant;
         wasHeld = true;
         leastWait = 0;
-        effects.helped(RuntimeRule.WINDOW);
+        effects.helped(floor == null ? RuntimeRule.WINDOW : RuntimeRule.FLOW_CONTROL);
         effects.setTimer(current, HELD);
     }
 
@@ -676,7 +700,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         expect(leastTimeout);
         leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
         arm();
-        largestTimeout = timing.nanosAtLeast(current, kind, FAR * timeout);
+        if (floor == null) {
+            largestTimeout = timing.nanosAtLeast(current, kind, FAR * timeout);
+        }
         if (!isDormant && isInterrupted) {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(current));
@@ -968,6 +994,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             pacing.timer = SynchroniserAdapter.NEVER;
         }
         timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanosAtLeast(current, kind, leastWait);
+        long least = floor();
+        isRaised = least > timeout;
+        if (isRaised) {
+            timeout = least;
+            effects.helped(RuntimeRule.FLOW_CONTROL);
+        }
         if (context.meter != null) {
             context.meter.armed(timeout);
         }

@@ -54,7 +54,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
-        this.recovery = MemberPace.recovery(context, turn, live, this::reclaimIfEnded);
+        this.recovery = MemberPace.recovery(context, turn, live, this);
         turn.reportResultsTo(recovery);
         this.archive = archive;
         this.stragglers = new Stragglers(context);

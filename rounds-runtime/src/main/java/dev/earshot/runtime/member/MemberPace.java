@@ -2,24 +2,28 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
+import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.recovery.FlowControl;
 import dev.earshot.runtime.recovery.PacedInstance;
 import dev.earshot.runtime.recovery.PacedMember;
 import dev.earshot.runtime.recovery.Recovery;
 import dev.earshot.runtime.recovery.window.WindowRecovery;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Shows a member to its {@link Recovery}, which hands back only the instances that it was given. */
 @NullMarked
-record MemberPace<P extends RoundProcess<?, ?>>(
-        Turn<P> turn, LiveInstance.Table<P> live, Consumer<LiveInstance<P>> reclaim) implements PacedMember<P> {
+record MemberPace<P extends RoundProcess<?, ?>>(Turn<P> turn, LiveInstance.Table<P> live, LiveInstances<P> owner)
+        implements PacedMember<P> {
     /** The recovery that the rules of the process ask for. */
     static <P extends RoundProcess<?, ?>> Recovery<P> recovery(
-            ProcessContext<P> context, Turn<P> turn, LiveInstance.Table<P> live, Consumer<LiveInstance<P>> reclaim) {
-        PacedMember<P> member = new MemberPace<>(turn, live, reclaim);
+            ProcessContext<P> context, Turn<P> turn, LiveInstance.Table<P> live, LiveInstances<P> owner) {
+        PacedMember<P> member = new MemberPace<>(turn, live, owner);
+        if (context.recovery() == RuntimeRule.FLOW_CONTROL) {
+            return new FlowControl<>(context.n(), ProgressRules.liars(context.protocol(), context.n()), member);
+        }
         return context.recovery() == RuntimeRule.WINDOW
                 ? new WindowRecovery<>(context.n(), member)
                 : new Recovery<>() {};
@@ -52,7 +56,7 @@ record MemberPace<P extends RoundProcess<?, ?>>(
 
     @Override
     public void afterEvent(PacedInstance<P> it) {
-        reclaim.accept((LiveInstance<P>) it);
+        owner.reclaimIfEnded((LiveInstance<P>) it);
     }
 
     @Override
@@ -68,5 +72,10 @@ record MemberPace<P extends RoundProcess<?, ?>>(
     @Override
     public int instanceCount() {
         return live.size();
+    }
+
+    @Override
+    public void reconsider() {
+        owner.reconsider(false);
     }
 }

@@ -95,7 +95,9 @@ public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSy
         if (isSynchronous || timing(policy, false) != Timing.AS_FALLBACK) {
             return null;
         }
-        return has(RuntimeRule.WINDOW) ? RuntimeRule.WINDOW : null;
+        return has(RuntimeRule.WINDOW)
+                ? RuntimeRule.WINDOW
+                : has(RuntimeRule.FLOW_CONTROL) ? RuntimeRule.FLOW_CONTROL : null;
     }
 
     /** So many processes include more honest ones than there are liars, if the honest ones are that many. */

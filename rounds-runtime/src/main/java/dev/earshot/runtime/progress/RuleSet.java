@@ -2,6 +2,7 @@ package dev.earshot.runtime.progress;
 
 import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
 import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
+import static dev.earshot.runtime.progress.RuntimeRule.FLOW_CONTROL;
 import static dev.earshot.runtime.progress.RuntimeRule.GRACE;
 import static dev.earshot.runtime.progress.RuntimeRule.LATE_REPEATS;
 import static dev.earshot.runtime.progress.RuntimeRule.LIAR_QUORUMS;
@@ -45,19 +46,23 @@ public record RuleSet(String row, int switches) {
     public static final RuleSet RELEASE_0_7 =
             RELEASE_0_6.named("0.7").with(TIMED_AT_ONCE, LATE_REPEATS, GRACE, MAJORITY_PACE, MEMORY, WINDOW);
 
+    /** The rules of release 0.8.0. */
+    public static final RuleSet RELEASE_0_8 =
+            RELEASE_0_7.named("0.8").without(WINDOW).with(FLOW_CONTROL);
+
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);
 
     /** All rows. */
-    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, PLAIN);
+    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, PLAIN);
 
     /** The rules of a policy that names none. */
-    public static final RuleSet DEFAULT = RELEASE_0_7;
+    public static final RuleSet DEFAULT = RELEASE_0_8;
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
-            "those of a release, 0.5, 0.6 or 0.7, or plain for rounds without help; single rules"
-                    + " are switched as in 0.7 - fallback or plain + telling";
+            "those of a release, 0.5, 0.6, 0.7 or 0.8, or plain for rounds without help; single rules"
+                    + " are switched as in 0.8 - fallback or plain + telling";
 
     /** A sign and the word after it. The hyphen within a word is no sign. */
     private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");
@@ -72,7 +77,7 @@ public record RuleSet(String row, int switches) {
     }
 
     /**
-     * Reads the name of a row, and changes to it, as in {@code 0.7 - window - quiet} or {@code 0.5 + fallback}.
+     * Reads the name of a row, and changes to it, as in {@code 0.8 - memory - quiet} or {@code 0.5 + fallback}.
      *
      * @throws IllegalArgumentException if there is no such row or rule
      */

@@ -31,7 +31,9 @@ public enum RuntimeRule {
     /** What the timed rounds of one instance learn of the network serves the next instances. */
     MEMORY,
     /** Once an instance has taken too long, only some of the undecided instances of a member run timeouts. */
-    WINDOW;
+    WINDOW,
+    /** Unless the window is on: timeouts outlast the measured round trips, and instances are parked in an outage or an overload. */
+    FLOW_CONTROL;
 
     /** What it is called in options and files, such as {@code early-telling}. */
     public String word() {

@@ -16,4 +16,10 @@ public abstract class PacedInstance<P extends RoundProcess<?, ?>> {
 
     /** When its timer runs out. */
     public long deadline;
+
+    /** Whether {@link FlowControl} counts it. */
+    boolean isUndecided;
+
+    /** When it began, or was last woken. */
+    long runningSince;
 }

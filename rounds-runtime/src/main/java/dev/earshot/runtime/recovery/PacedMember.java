@@ -26,6 +26,9 @@ public interface PacedMember<P extends RoundProcess<?, ?>> {
     /** The timer of the instance has run out, and runs again without its machine noticing. */
     void setTimerAnew(PacedInstance<P> it, long nanos);
 
+    /** Lets each instance look again at how long it waits, and for whom. */
+    void reconsider();
+
     /** A copy of the live instances, in no particular order. */
     List<? extends PacedInstance<P>> instances();
 

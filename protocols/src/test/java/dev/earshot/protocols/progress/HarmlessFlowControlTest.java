@@ -15,19 +15,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Where computing costs nothing, no queue is of the group's making, so the window cannot help. On random such networks
+ * Where computing costs nothing, no queue is of the group's making, so flow control cannot help. On random such networks
  * it must not hold up a group for long. {@code -Dseeds.first} chooses other networks.
  */
 @NullMarked
-class HarmlessWindowTest {
+class HarmlessFlowControlTest {
     private static final int SECONDS = 120;
 
-    /** The decisions may come so many seconds later than without the window: on nine of ten networks, and on any. */
+    /** The decisions may come so many seconds later than without flow control: on nine of ten networks, and on any. */
     private static final int USUAL_LAG = 10;
 
     private static final int LONGEST_LAG = 60;
 
-    /** The places grow once in the time that an instance takes. Where that is very long, the lag may be so many such times. */
+    /** The running instances double in the time that an instance takes. Where that is very long, the lag may be so many such times. */
     private static final int GENERATIONS = 4;
 
     /** A group and its load. An outage may begin after ten seconds, and the network may change then or soon after its end. */
@@ -84,15 +84,15 @@ class HarmlessWindowTest {
             return decided;
         }
 
-        /** How many seconds an instance takes at the end, without the window. This is Little's law. */
+        /** How many seconds an instance takes at the end, without flow control. This is Little's law. */
         int instanceSeconds() {
-            return (int) (SECONDS - decided("0.7 - window")[SECONDS - 1] / rate);
+            return (int) (SECONDS - decided("0.8 - flow-control")[SECONDS - 1] / rate);
         }
 
-        /** The most seconds by which the group is ever behind one without the window. */
+        /** The most seconds by which the group is ever behind one without flow control. */
         int longestLag() {
-            long[] with = decided("0.7");
-            long[] without = decided("0.7 - window");
+            long[] with = decided("0.8");
+            long[] without = decided("0.8 - flow-control");
             return IntStream.range(0, SECONDS)
                     .map(second -> (int) IntStream.rangeClosed(0, second)
                             .filter(earlier -> without[earlier] > with[second])
