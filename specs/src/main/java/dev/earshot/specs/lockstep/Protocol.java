@@ -229,6 +229,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(type.getName() + " is not a protocol; expected a concrete subclass of "
                     + RoundProcess.class.getName());
         }
+        PrintedLines.silenceSearches(type);
         return LinkageErrorAdvice.linked("class " + type.getName(), () -> of(maker(type, parameters)));
     }
 

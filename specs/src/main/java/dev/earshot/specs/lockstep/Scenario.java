@@ -6,15 +6,17 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec;
 import dev.earshot.specs.StateClaim;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -85,24 +87,23 @@ public final class Scenario<P extends RoundProcess<?, ?>> {
      */
     public Scenario<P> checkOnly(String... claims) {
         requireUnstarted("checkOnly");
-        List<String> known = Stream.concat(
-                        protocol.spec().claims().stream().map(Spec.Claim::name),
-                        protocol.spec().terminations().stream().map(GoodPhases::name))
-                .toList();
-        List<String> names = List.of(claims);
-        for (String name : names) {
-            if (known.stream().noneMatch(claim -> isOf(name, claim))) {
-                throw new IllegalArgumentException(
-                        protocol.name() + " has no claim \"" + name + "\"; its claims are " + known);
-            }
+        Map<String, List<String>> known = new LinkedHashMap<>();
+        protocol.spec().claims().forEach(claim -> known.put(claim.name(), List.of(claim.name())));
+        for (GoodPhases<P> phases : protocol.spec().terminations()) {
+            List<String> steps = phases.links().stream().map(phases::nameOf).toList();
+            steps.forEach(step -> known.put(step, List.of(step)));
+            known.put(phases.name(), steps);
         }
-        checked = claim -> names.stream().anyMatch(name -> isOf(claim, name));
+        Set<String> names = new HashSet<>();
+        for (String name : claims) {
+            if (!known.containsKey(name)) {
+                throw new IllegalArgumentException(
+                        protocol.name() + " has no claim \"" + name + "\"; its claims are " + known.keySet());
+            }
+            names.addAll(known.get(name));
+        }
+        checked = names::contains;
         return this;
-    }
-
-    /** The claims of good phases follow the name of their termination, as in {@code all decide: all vote}. */
-    private static boolean isOf(String part, String claim) {
-        return part.equals(claim) || part.startsWith(claim + ": ");
     }
 
     /** Starts one process for each input. */
@@ -140,6 +141,9 @@ public final class Scenario<P extends RoundProcess<?, ?>> {
 
     /** Executes so many rounds in which all hear all. */
     public Scenario<P> roundsWithoutLoss(int count) {
+        if (count < 0) {
+            throw new IllegalArgumentException(count + " rounds cannot be executed; give 0 or more");
+        }
         for (int i = 0; i < count; i++) {
             round(HeardOfSets.complete(started().lockstep().n()));
         }

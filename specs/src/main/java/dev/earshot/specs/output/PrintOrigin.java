@@ -3,10 +3,10 @@ package dev.earshot.specs.output;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.Round;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Who prints on this thread. The stack tells, so engines pay nothing for code that does not print. */
@@ -31,6 +31,13 @@ enum PrintOrigin {
             return SEARCHERS.matcher(type.getName()).lookingAt();
         }
     };
+
+    /** The classes of algorithms that print or log. They go by name, so that their copies count too. */
+    private static final Set<String> AUTHORS = ConcurrentHashMap.newKeySet();
+
+    static void register(Class<?> type) {
+        AUTHORS.add(type.getName());
+    }
 
     static PrintOrigin current() {
         return STACK.walk(frames -> of(frames.iterator()));
@@ -59,7 +66,7 @@ enum PrintOrigin {
             return true;
         }
         // searches also make processes and messages themselves, and load their classes again
-        return RoundProcess.class.isAssignableFrom(type.getNestHost())
+        return AUTHORS.contains(type.getName())
                 && Set.of("<init>", "<clinit>", "output", "toString", "compareTo", "equals")
                         .contains(frame.getMethodName());
     }

@@ -3,6 +3,7 @@ package dev.earshot.specs.output;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,9 @@ public final class ProtocolOutput {
         }
     }
 
-    /** From now on, searches are silent. */
-    public static synchronized void install() {
+    /** From now on, searches of the algorithm with these classes are silent. */
+    public static synchronized void install(List<Class<?>> classes) {
+        classes.forEach(PrintOrigin::register);
         if ("all".equals(System.getProperty("earshot.prints"))) {
             return;
         }

@@ -173,6 +173,7 @@ class ScenarioTest {
         assertThatThrownBy(() -> scenario().round(heard())).hasMessageContaining("call inputs(...) first");
         assertThatThrownBy(() -> scenario().checkOnly("agree"))
                 .hasMessage("Follow has no claim \"agree\"; its claims are [small, agreement]");
+        assertThatThrownBy(() -> scenario().checkOnly("small: typo")).hasMessageContaining("has no claim");
         assertThatThrownBy(() -> run.coordinators(1)).hasMessageContaining("comes too late");
         assertThatThrownBy(() -> run.round(heard(0)))
                 .hasMessage("a round of 2 processes needs one heard-of set for each, and has 1");
