@@ -34,7 +34,8 @@ class DebuggingTest {
     }
 
     private void compileWithAllLoggers() throws IOException {
-        compile(source -> source.replace(PRINT, PRINT + """
+        compile(source -> source.replace("int x;", "int x; { System.out.println(\"got made\"); }")
+                .replace(PRINT, PRINT + """
                 LOG.trace("got {} by SLF4J", in.size());
                 LOG.error("got an error");
                 System.getLogger("system").log(System.Logger.Level.DEBUG, "got {0} by System", in.size());

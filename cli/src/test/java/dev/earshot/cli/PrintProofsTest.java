@@ -19,12 +19,14 @@ class PrintProofsTest {
             import dev.earshot.specs.*;
             import java.util.*;
             import java.util.logging.Level;
+            import static java.lang.System.Logger.Level.*;
 
             public final class NAME extends RoundProcess<Integer, Integer> {
                 static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(NAME.class);
                 static final System.Logger SYS = System.getLogger("NAME");
                 static final java.util.logging.Logger JUL = java.util.logging.Logger.getLogger(NAME.class.getName());
                 final org.slf4j.Logger log = org.slf4j.LoggerFactory.getLogger(getClass());
+                static final java.util.logging.Logger OTHER = java.util.logging.Logger.getLogger("other");
                 enum Mood { CALM, CROSS }
                 record Vote(int value) {}
                 record Touchy(int value) {
@@ -81,6 +83,8 @@ class PrintProofsTest {
             JUL.info(() -> Arrays.toString(new int[] {x, 1}));
             trace("{} and {}", x, in);
             say("x is " + x);
+            LOG.info("{} in {}", none == null ? "none" : none, getClass().getSimpleName());
+            for (Vote vote : in) if (log.isDebugEnabled() && SYS.isLoggable(System.Logger.Level.INFO)) say("" + vote);
             if (x != 1) System.out.println(new Box(new Touchy(x)));
             """;
 
@@ -132,6 +136,10 @@ class PrintProofsTest {
         Ran ran = verified(body, "--quick");
 
         assertThat(ran.out()).as(ran.both()).containsPattern("UNKNOWN +Case\\d+\\.every operation is defined");
+        String name = "Case" + (classes - 1);
+        assertThat(Ran.in(folder, "explore", name, "--n", "2", "--classpath", name + "/classes")
+                        .exit())
+                .isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -141,6 +149,9 @@ class PrintProofsTest {
             LOG.trace("{}", NAME.this);                              | toString() has a side effect
             JUL.finest(() -> "" + (bad = true));                     | lambda has a side effect
             bad = ("" + x).length() > 9;                             | a computed string can only be printed
+            in.count(v -> (v.value() > 0 ? JUL : OTHER).isLoggable(Level.FINE)); | different loggers or levels
+            in.count(v -> SYS.isLoggable(v.value() > 0 ? TRACE : ERROR));        | different loggers or levels
+            say((x == 987654 ? none : "some").toString());           | can only be printed
             bad = System.out.checkError();                           | this use of a logger or stream
             if (x == 987654) System.out.printf("%d", id());          | the format may throw
             """)
@@ -162,5 +173,16 @@ class PrintProofsTest {
         assertThat(ran.both())
                 .contains(".java:" + LINE_OF_BODY + ": error: the library class", "refused=1 ")
                 .hasSizeLessThan(2000);
+    }
+
+    @Test
+    void a_constant_cannot_hold_a_level() throws IOException {
+        Ran ran = verified("""
+                bad = ON; }
+                static final boolean ON;
+                static { boolean c = true; org.slf4j.Logger o; (o = c ? LOG : null).info("a"); ON = o.isTraceEnabled();
+                """, "--quick");
+
+        assertThat(ran.out()).contains("a constructor or initialiser may only");
     }
 }

@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BudgetedReader;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.bytecode.interpretation.LogLevels;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
@@ -58,7 +59,7 @@ public final class TranslationCache {
                                     round.isOutputRead() && round.waiting().isPresent());
         }
 
-        /** Whether no run meets an overflow or a value that the logic lacks, after which unread code may run. */
+        /** Whether no run meets an overflow or a value that the logic lacks, after which unread code may run, and no log level can make code throw. */
         boolean isFaithful(int n, Map<String, Integer> parameters) {
             return doubtful(n, parameters).isEmpty()
                     || withoutNeedlessNullTests().doubtful(n, parameters).isEmpty();
@@ -77,7 +78,9 @@ public final class TranslationCache {
                                                 named(),
                                                 read.terminations().stream().flatMap(CachedTranslation::parts))
                                         .flatMap(claim -> claim.at().stream().map(at -> at.defined())))
-                        .flatMap(method -> certainty.doubtful(method).stream())
+                        .flatMap(method -> Stream.concat(
+                                certainty.doubtful(method).stream(),
+                                method.stream().filter(each -> each.what().endsWith(LogLevels.AT_ANY))))
                         .findFirst();
             });
         }

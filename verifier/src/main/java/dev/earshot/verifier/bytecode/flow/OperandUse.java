@@ -19,13 +19,22 @@ public final class OperandUse {
      * are not followed. The stack is equally deep on all paths, so one path through each conditional expression suffices.
      */
     public static @Nullable AbstractInsnNode of(AbstractInsnNode pushes) {
+        return taker(pushes, true);
+    }
+
+    /** The same, but a {@code dup} of the reference counts as taking it. So any other answer is its only use. */
+    public static @Nullable AbstractInsnNode only(AbstractInsnNode pushes) {
+        return taker(pushes, false);
+    }
+
+    private static @Nullable AbstractInsnNode taker(AbstractInsnNode pushes, boolean skipsCopies) {
         Set<AbstractInsnNode> seen = new HashSet<>();
         int above = 0;
         AbstractInsnNode at = pushes.getNext();
         while (at != null && seen.add(at)) {
             if (at.getOpcode() >= 0) {
                 StackEffect effect = StackEffect.of(at);
-                if (effect.taken() > above && at.getOpcode() != Opcodes.DUP) {
+                if (effect.taken() > above && !(skipsCopies && at.getOpcode() == Opcodes.DUP)) {
                     return at;
                 }
                 above += effect.given() - effect.taken();

@@ -56,7 +56,7 @@ public final class Constants {
     public Val read(Field field, Object object) {
         Object value = value(field, object);
         if (Loggers.isFromFactory(field, value)) {
-            return PrintValues.SINK;
+            return PrintValues.logger(value);
         }
         if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
             return new Val.SwitchTable(table);

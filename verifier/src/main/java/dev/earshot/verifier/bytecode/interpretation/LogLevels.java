@@ -17,6 +17,9 @@ public final class LogLevels {
     /** No variable of an author can have this name. */
     private static final String NAME = "level enabled";
 
+    /** Ends the text of an obligation that a run at one level does not put to the test. */
+    public static final String AT_ANY = ", at any log level";
+
     private LogLevels() {}
 
     public static Var test() {

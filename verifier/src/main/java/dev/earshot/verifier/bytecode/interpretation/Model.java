@@ -350,7 +350,7 @@ public final class Model {
         if (refused.containsKey(key)) {
             return;
         }
-        if (Loggers.isField(field) && value.equals(PrintValues.SINK)) {
+        if (Loggers.isField(field) && PrintValues.isSink(value)) {
             heap.put(key, value);
             return;
         }

@@ -144,7 +144,7 @@ public final class Target {
                 of,
                 site.place(),
                 site.callerPlaces(),
-                what + at.inherited(),
+                what + at.inherited() + (open == logged ? "" : LogLevels.AT_ANY),
                 process,
                 condition,
                 exact && path.isExact() && open == logged));

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.printing;
 
+import dev.earshot.specs.Round;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.flow.OperandUse;
@@ -12,6 +13,7 @@ import dev.earshot.verifier.bytecode.library.PrintMethod;
 import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,19 +55,23 @@ public final class PrintReader implements Printing {
         }
         boolean isOfSink =
                 kind == PrintMethod.LEVEL_TEST || kind == PrintMethod.WRITE || kind == PrintMethod.WRITE_FORMATTED;
-        if (isOfSink && !call.argument(0).equals(PrintValues.SINK)) {
+        if (isOfSink && !PrintValues.isSink(call.argument(0))) {
             throw call.refusal(
                     "this logger or stream may run any code; use System.out, System.err, or a logger from getLogger in a final field");
         }
         if (kind == PrintMethod.APPEND && !call.argument(0).equals(PrintValues.BUILDER)) {
             return Optional.empty();
         }
+        if (kind == PrintMethod.LEVEL_TEST) {
+            requireOneAnswer(call);
+        }
         hasPrints |= isOfSink;
         if (kind == PrintMethod.WRITE_FORMATTED || kind == PrintMethod.FORMATTED_TEXT) {
             int last = call.arguments().size() - 1;
             FormatCheck.require(call, call.argument(last - 1), call.argument(last));
         }
-        readArguments(call, owner, kind);
+        boolean isOfLogger = kind == PrintMethod.WRITE && owner != PrintStream.class;
+        readArguments(isOfLogger ? call.on(call.path().when(LogLevels.test())) : call, owner, kind);
         return Optional.of(
                 switch (kind) {
                     case FACTORY, WRITE, WRITE_FORMATTED -> PrintValues.SINK;
@@ -73,6 +79,27 @@ public final class PrintReader implements Printing {
                     case TEXT, FORMATTED_TEXT -> PrintValues.TEXT;
                     case APPEND -> PrintValues.BUILDER;
                 });
+    }
+
+    /** A test is one truth variable, also in a loop. So neither its logger nor its level may vary. */
+    private static void requireOneAnswer(Call test) {
+        Val level = test.argument(test.arguments().size() - 1);
+        boolean isFixed = test.arguments().size() == 1
+                || level instanceof Val.Live
+                || (level.datum() instanceof Datum.Atom atom
+                        && atom.term().free().isEmpty());
+        if (!isFixed || test.argument(0).equals(PrintValues.SINK)) {
+            throw test.refusal(
+                    "this test may ask for different loggers or levels; ask a logger in a final field for a constant level");
+        }
+    }
+
+    /** The logic does not know whether such a value is null. */
+    private static Val known(Val value) {
+        if (value.equals(PrintValues.PLAIN)) {
+            value.requireUsable();
+        }
+        return value;
     }
 
     private void readArguments(Call call, Class<?> owner, PrintMethod kind) {
@@ -87,7 +114,7 @@ public final class PrintReader implements Printing {
                     || (owner == System.Logger.class && type.equals(Object.class.getName()));
             if (rejectsNull) {
                 call.on(call.path().skippable())
-                        .require(argument.isSet(), "the argument of " + call.name() + " is not null");
+                        .require(known(argument).isSet(), "the argument of " + call.name() + " is not null");
             }
             if (isSupplier) {
                 conversion.ofSupplied(call, argument);
@@ -100,13 +127,13 @@ public final class PrintReader implements Printing {
     /** The calls that commonly surround a print; null for any other. */
     private @Nullable Val auxiliary(Call call, Class<?> owner, boolean isStatic) {
         if (call.arguments().isEmpty()) {
-            return null;
+            return owner == System.class && call.name().equals("lineSeparator") ? PrintValues.TEXT : null;
         }
         Val first = call.argument(0);
         if (isStatic) {
             // the compiler writes this for System.out::println
             boolean isNullCheck = owner == Objects.class && call.name().equals("requireNonNull");
-            return isNullCheck && PrintValues.isOne(first) ? first : null;
+            return isNullCheck && PrintValues.isOne(first) ? known(first) : null;
         }
         if (call.name().equals("<init>")) {
             if (call.arguments().size() > 1 && !PrintValues.isString(call.argument(1))) {
@@ -118,11 +145,15 @@ public final class PrintReader implements Printing {
             return null;
         }
         return switch (call.name()) {
-            case "toString" -> hasOwnToString(call, first) ? null : concatenate(call.with(List.of(call.nonNull(0))));
+            case "toString" ->
+                hasOwnToString(call, known(first)) ? null : concatenate(call.with(List.of(call.nonNull(0))));
             case "getName", "getSimpleName" ->
                 owner == Class.class && first instanceof Val.Live ? PrintValues.TEXT : null;
             case "name" -> owner.isEnum() ? nameOfConstant(call) : null;
-            case "getClass" -> first instanceof Val.Process ? new Val.Live(Casts.known(call.machine(), first)) : null;
+            case "getClass" ->
+                first instanceof Val.Process || (first instanceof Val.Live live && live.object() instanceof Round<?>)
+                        ? new Val.Live(Casts.known(call.machine(), first))
+                        : null;
             default -> null;
         };
     }

@@ -71,7 +71,9 @@ final class TextConversion {
     }
 
     private void convert(Call call, Val value) {
+        hasOpaqueValues |= value.equals(PrintValues.PLAIN);
         if (value instanceof Val.Poison
+                || value.equals(PrintValues.PLAIN)
                 || value.equals(PrintValues.TEXT)
                 || value.equals(PrintValues.BUILDER)
                 || isNumber(value)

@@ -33,11 +33,7 @@ final class InitialiserPrints {
 
     /** Whether the stream or logger that the instruction pushes only receives one line. */
     static boolean isOnlyWrittenTo(AbstractInsnNode pushes) {
-        AbstractInsnNode next = References.after(pushes);
-        return next != null
-                && next.getOpcode() != Opcodes.DUP
-                && OperandUse.of(pushes) instanceof MethodInsnNode use
-                && isPlainWrite(use);
+        return OperandUse.only(pushes) instanceof MethodInsnNode use && isPlainWrite(use);
     }
 
     private static boolean isPlainWrite(MethodInsnNode call) {

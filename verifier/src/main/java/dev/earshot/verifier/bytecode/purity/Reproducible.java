@@ -251,6 +251,11 @@ public final class Reproducible {
             }
             return;
         }
+        if (Loggers.isType(Type.getObjectType(call.owner).getClassName())) {
+            throw new Unreadable(
+                    "a constructor or initialiser may only print or log one string or number at a time; move this line to init",
+                    call.name);
+        }
         // compilers name the type at hand where they call the final method of Object
         boolean asksForClass = call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;");
         Class<?> owner = asksForClass ? Object.class : ClassFiles.load(call.owner, code.owner());

@@ -69,11 +69,11 @@ public final class Conditionals {
     }
 
     private static Val clash(Val a, Val b) {
-        if (PrintValues.isString(a) && PrintValues.isString(b)) {
-            return PrintValues.TEXT;
-        }
-        return new Val.Clash("this is " + Describe.kind(a) + " or " + Describe.kind(b)
-                + ", depending on the path; such values cannot be joined: branch around the code that uses them");
+        return PrintValues.either(a, b)
+                .orElseGet(
+                        () -> new Val.Clash(
+                                "this is " + Describe.kind(a) + " or " + Describe.kind(b)
+                                        + ", depending on the path; such values cannot be joined: branch around the code that uses them"));
     }
 
     private static Val cases(Term condition, Val a, Val b) {

@@ -11,6 +11,7 @@ import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
@@ -253,7 +254,11 @@ public sealed interface Val {
     }
 
     /** Two values that cannot be joined met in this slot; an error only if it is used. */
-    record Clash(String message) implements Val {}
+    record Clash(String message, Optional<Object> identity) implements Val {
+        public Clash(String message) {
+            this(message, Optional.empty());
+        }
+    }
 
     /** The content of a cell on a path that has not made it. */
     enum Absent implements Val {
