@@ -1,5 +1,7 @@
 package dev.earshot.specs.loading;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.FileSystemNotFoundException;
@@ -42,6 +44,21 @@ public final class ClassOrigin {
             return address == null ? Optional.empty() : Optional.of(Path.of(address.toURI()));
         } catch (URISyntaxException | IllegalArgumentException | FileSystemNotFoundException e) {
             return Optional.empty();
+        }
+    }
+
+    /** The name of the class's source file, without a folder. Without debug information, it is that of the outermost class. */
+    public static String sourceFile(Class<?> type) {
+        String usual = ProtocolScanner.simpleName(type.getNestHost().getName()) + ".java";
+        try (InputStream in = type.getResourceAsStream("/" + ClassPathLoader.fileOf(type.getName()))) {
+            return in == null
+                    ? usual
+                    : ConstantPool.of(in.readAllBytes())
+                            .sourceFile()
+                            .filter(name -> name.matches("[^/\\\\\\x00]+"))
+                            .orElse(usual);
+        } catch (IOException e) {
+            return usual;
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -102,6 +103,38 @@ public final class ConstantPool {
     /** The text with this index in the pool. */
     public String text(int index) {
         return texts[index];
+    }
+
+    /** The binary name of the class. */
+    public String name() {
+        return own.replace('/', '.');
+    }
+
+    /** The attribute {@code SourceFile} (4.7.10), which a compiler may leave out. */
+    Optional<String> sourceFile() throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        skipMembers(in);
+        skipMembers(in);
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            String attribute = texts[in.readUnsignedShort()];
+            int length = in.readInt();
+            if ("SourceFile".equals(attribute)) {
+                return Optional.ofNullable(texts[in.readUnsignedShort()]);
+            }
+            in.skipBytes(length);
+        }
+        return Optional.empty();
+    }
+
+    /** Skips the table of fields (4.5) or of methods (4.6). */
+    private static void skipMembers(DataInputStream in) throws IOException {
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            in.skipBytes(6);
+            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+                in.skipBytes(2);
+                in.skipBytes(in.readInt());
+            }
+        }
     }
 
     /** The superclass; empty for {@code Object}. */
