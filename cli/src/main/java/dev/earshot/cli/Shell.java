@@ -7,6 +7,7 @@ import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.Nearest;
@@ -61,6 +62,9 @@ public final class Shell {
             return dispatch(console, prepare, line.parseArgs(args)).code();
         } catch (ParameterException e) {
             return refuse(console, explain(e));
+        } catch (CompilationException e) {
+            console.err().println(Screen.printable(e.getMessage()));
+            return Exit.BAD_INPUT.code();
         } catch (BadExperimentException e) {
             e.problems().forEach(problem -> refuse(console, problem));
             return Exit.BAD_INPUT.code();

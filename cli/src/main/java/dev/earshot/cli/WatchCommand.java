@@ -3,15 +3,16 @@ package dev.earshot.cli;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.ClassPathOption;
-import dev.earshot.cli.options.ClassPathSnapshot;
+import dev.earshot.cli.options.CodeLocation;
+import dev.earshot.cli.options.CodeWatch;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
+import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.verify.LemmaOptions;
 import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.verifier.store.ProofStore;
 import java.net.URLConnection;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,15 +20,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Verifies again whenever class files have changed. */
+/** Verifies again whenever the code has changed. */
 @picocli.CommandLine.Command(
         name = "watch",
         description = {
-            "Verify each PROTOCOL, and again whenever class files on --classpath have changed, until Ctrl-C.",
-            "Proofs that a change does not affect are reused. Compile with your editor or build as usual."
+            "Verify each PROTOCOL, and again whenever its sources or class files have changed, until Ctrl-C.",
+            "Proofs that a change does not affect are reused. A .java file is compiled when it is saved; compile classes with your editor or build."
         })
 final class WatchCommand implements Command {
-    @Parameters(arity = "1..*", paramLabel = "PROTOCOL", description = "Classes on --classpath.")
+    @Parameters(arity = "1..*", paramLabel = "PROTOCOL", description = "Your .java files or classes.")
     List<String> names;
 
     @Mixin
@@ -56,9 +57,13 @@ final class WatchCommand implements Command {
 
     @Override
     public Exit run(Console console) throws InterruptedException {
-        List<Path> places = classPath.places(console);
-        if (places.isEmpty()) {
-            throw new InputException("there is nothing to watch; name the folder of your class files with --classpath");
+        CodeLocation code = classPath.including(console, names).locate(console);
+        CodeWatch watch = CodeWatch.settled(console, code);
+        if (watch.isEmpty()) {
+            // a missing or uncompiled source is the likelier reason
+            names.forEach(name -> Protocols.find(name, classPath.get(console)));
+            throw new InputException(
+                    "there is nothing to watch; name a .java file, or the folder of your class files with --classpath");
         }
         // a jar that was replaced is to be read anew
         URLConnection.setDefaultUseCaches("jar", false);
@@ -78,20 +83,24 @@ final class WatchCommand implements Command {
         }
         ProofStore store = VerifyCommand.store(console);
         while (true) {
-            verifyUntilChange(console, verify, store, ClassPathSnapshot.settled(places));
-            console.err().println("class files have changed");
+            verifyUntilChange(console, verify, store, watch);
+            console.err().println(watched(watch) + " have changed");
+            watch = CodeWatch.settled(console, code);
         }
     }
 
+    private static String watched(CodeWatch watch) {
+        return watch.hasSources() ? "sources" : "class files";
+    }
+
     /** An author mostly edits as soon as a counterexample is shown, so a change ends the verification that is under way. */
-    private static void verifyUntilChange(
-            Console console, List<String> arguments, ProofStore store, ClassPathSnapshot classes)
+    private static void verifyUntilChange(Console console, List<String> arguments, ProofStore store, CodeWatch watch)
             throws InterruptedException {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
         Thread watcher = new Thread(
                 () -> {
                     try {
-                        classes.awaitChange();
+                        watch.awaitChange();
                         change.complete(true);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
@@ -106,11 +115,12 @@ final class WatchCommand implements Command {
                     command -> {
                         VerifyCommand verify = (VerifyCommand) command;
                         verify.use(store);
+                        verify.skipBuild();
                         verify.abandonOn(change);
                     },
                     arguments.toArray(String[]::new));
             if (!change.isDone()) {
-                console.err().println("waiting for class files to change; Ctrl-C ends");
+                console.err().println("waiting for " + watched(watch) + " to change; Ctrl-C ends");
             }
             watcher.join();
         } finally {

@@ -65,8 +65,17 @@ class ArchitectureTest {
                     "com.fasterxml.jackson.core..",
                     "com.sun.net.httpserver..",
                     "javax.net.ssl..",
+                    "javax.tools",
                     "jdk.net",
                     "io.netty..");
+
+    @ArchTest
+    static final ArchRule only_one_class_needs_a_compiler = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.InMemoryJavac.*")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("javax.tools");
 
     @ArchTest
     static final ArchRule only_the_port_for_redis_clients_sees_netty = noClasses()

@@ -174,7 +174,7 @@ class BadInputTest {
                 "loss",
                 "0.1");
         refused(
-                "'Vote.java' is a source file; compile it, give the name of its class, and add the folder of the classes to --classpath",
+                "there is no readable source file 'Vote.java'; give its path from the working directory",
                 "verify",
                 "Vote.java");
         refused("unexpected argument 'more'; see earshot list --help", "list", "more");
@@ -280,7 +280,7 @@ class BadInputTest {
     void a_protocol_that_is_unknown() {
         refused(
                 "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
-                        + " ShortLastVoting? See earshot list, or name a class of your own and add it to --classpath",
+                        + " ShortLastVoting? See earshot list, or name a .java file, or a class on --classpath",
                 "sample",
                 "LastVotin",
                 "--n",

@@ -169,7 +169,9 @@ class OwnClassTest {
         Ran ran = earshot("verify Paxos --classpath you");
 
         assertThat(ran.exit()).isEqualTo(3);
-        assertThat(ran.err()).startsWith("error: class classes.dev.you.Paxos cannot be loaded");
+        assertThat(ran.err())
+                .startsWith(
+                        "error: --classpath names 'you', but the package of dev.you.Paxos begins in another folder; give --classpath you/classes\n");
     }
 
     @Test

@@ -268,7 +268,7 @@ class SampleAndReplayTest {
 
         refused(
                 "'target/earshot/sample-MajorityVote-agreement.itf.json' is a run of"
-                        + " tutorial.MajorityVote, which is not in the catalogue; add its classes to --classpath",
+                        + " tutorial.MajorityVote, which is not in the catalogue; name its .java file too, or add its classes to --classpath",
                 "target/earshot/sample-MajorityVote-agreement.itf.json");
     }
 

@@ -200,7 +200,7 @@ class VerifyTest {
         refused("no protocol is given; name one that earshot list prints, or say --all");
         refused(
                 "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
-                        + " ShortLastVoting? See earshot list, or name a class of your own and add it to --classpath",
+                        + " ShortLastVoting? See earshot list, or name a .java file, or a class on --classpath",
                 "OneThirdRule",
                 "LastVotin");
         refused(

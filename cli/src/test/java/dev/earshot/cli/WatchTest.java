@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,8 +39,12 @@ class WatchTest {
         }
 
         String result() throws InterruptedException {
+            return next("RESULT ");
+        }
+
+        String next(String beginning) throws InterruptedException {
             String next = lines.take();
-            while (!next.startsWith("RESULT ")) {
+            while (!next.startsWith(beginning)) {
                 next = lines.take();
             }
             return next;
@@ -120,6 +126,38 @@ class WatchTest {
         }
     }
 
+    @Tag("medium")
+    @Test
+    void a_source_is_verified_again_when_one_that_it_uses_is_added_or_saved() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("Still.java"), StillSource.text("Still", "Start.X"));
+        Lines out = new Lines();
+        PrintStream both = new PrintStream(out, true, StandardCharsets.UTF_8);
+        Console console = new Console(
+                folder,
+                folder.resolve("target/caches"),
+                both,
+                both,
+                false,
+                false,
+                false,
+                System::nanoTime,
+                new Folders());
+        Thread watch = new Thread(() -> Shell.run(console, "watch", "Still.java"));
+        watch.start();
+        try {
+            assertThat(out.next("")).isEqualTo("Still.java:9: error: cannot find symbol");
+
+            Files.writeString(folder.resolve("Start.java"), StillSource.start("own", "2"));
+            assertThat(out.result()).startsWith("RESULT proved=0 refuted=1 ");
+
+            Files.writeString(folder.resolve("Start.java"), StillSource.start("own", "1"));
+            assertThat(out.result()).startsWith("RESULT proved=1 refuted=0 ");
+        } finally {
+            watch.interrupt();
+            watch.join();
+        }
+    }
+
     @Test
     void a_verification_of_outdated_classes_has_no_report() throws IOException {
         String classes = compiled("1");
@@ -154,7 +192,8 @@ class WatchTest {
         Ran ran = Ran.in(folder, "watch", "LastVoting");
 
         assertThat(ran.err())
-                .isEqualTo("error: there is nothing to watch; name the folder of your class files with --classpath\n");
+                .isEqualTo(
+                        "error: there is nothing to watch; name a .java file, or the folder of your class files with --classpath\n");
         assertThat(ran.exit()).isEqualTo(3);
     }
 }

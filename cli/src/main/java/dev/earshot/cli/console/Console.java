@@ -89,6 +89,11 @@ public record Console(
         return Optional.ofNullable(System.getenv(name));
     }
 
+    /** A system property, unless it is empty. */
+    public static Optional<String> property(String name) {
+        return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isEmpty());
+    }
+
     /** As the XDG Base Directory Specification says: a relative path does not count. */
     private static Path caches(String configured, String variable) {
         // Java ignores HOME, and knows no home of a container's or a service's user

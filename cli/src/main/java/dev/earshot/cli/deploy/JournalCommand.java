@@ -64,7 +64,7 @@ public final class JournalCommand extends Question {
 
     @Override
     protected Answer answer(Console console) {
-        ClassPath classes = classPath.get(console);
+        ClassPath classes = protocol == null ? classPath.get(console) : classPath.get(console, protocol);
         StringJoiner text = new StringJoiner("\n");
         List<Object> data = new ArrayList<>();
         List<Verdict> verdicts = new ArrayList<>();

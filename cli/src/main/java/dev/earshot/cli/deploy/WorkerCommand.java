@@ -51,7 +51,7 @@ public final class WorkerCommand implements Command {
                 group,
                 process,
                 group.tls(process, file.insecure.allowed, notice -> {}),
-                new Models(file.classes(console, group).loader(), console.directory()),
+                new Models(file.classesWithProtocol(console, group).loader(), console.directory()),
                 threads)) {
             notices.accept("is up as a worker at " + own.host() + ":" + own.clientPort() + ", with "
                     + Words.count(threads, "thread"));

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +38,9 @@ final class ExperimentLoader {
     static List<SettingLine> entries(Console console, @Nullable Path file, List<String> settings) {
         List<SettingLine> entries = new ArrayList<>();
         if (file != null) {
-            entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
+            for (SettingLine entry : ExperimentFile.read(console.resolve(file), file.toString())) {
+                entries.add(isProtocol(entry) ? withSourcesBeside(file, entry, console) : entry);
+            }
         } else if (settings.isEmpty()) {
             throw new InputException(
                     "no experiment is given; name a file, or give settings such as --set protocol=LastVoting;"
@@ -45,6 +48,27 @@ final class ExperimentLoader {
         }
         settings.forEach(setting -> entries.add(entry(setting)));
         return entries;
+    }
+
+    private static boolean isProtocol(SettingLine entry) {
+        return Key.of(entry.key()).equals(Optional.of(Key.PROTOCOL));
+    }
+
+    private static SettingLine withSourcesBeside(Path file, SettingLine protocols, Console console) {
+        List<SettingLine.Value> values = new ArrayList<>();
+        for (SettingLine.Value value : protocols.values()) {
+            String name = protocolName(value.text());
+            values.add(new SettingLine.Value(
+                    value.where(),
+                    Protocols.namedIn(file, name, console) + value.text().substring(name.length())));
+        }
+        return new SettingLine(protocols.where(), protocols.key(), values);
+    }
+
+    /** The text before the parameters. The path of a source may have parentheses too. */
+    private static String protocolName(String text) {
+        int open = text.indexOf('(', text.lastIndexOf(".java"));
+        return open < 0 ? text : text.substring(0, open).strip();
     }
 
     static Experiment read(Console console, ClassPathOption classPath, List<SettingLine> entries) {
@@ -92,7 +116,14 @@ final class ExperimentLoader {
 
     private static Experiment read(
             Console console, ClassPathOption classPath, List<SettingLine> entries, DelayFileRules rules) {
-        ClassPath classes = classPath.get(console);
+        // a later line overrides an earlier one
+        List<String> protocols =
+                entries.stream().filter(ExperimentLoader::isProtocol).reduce((earlier, later) -> later).stream()
+                        .flatMap(entry -> entry.values().stream())
+                        .map(value -> protocolName(value.text()))
+                        .toList();
+        ClassPath classes = classPath.including(console, protocols).get(console);
+        classes.checkClassesIn(entries);
         Experiment experiment = Experiment.of(
                 entries,
                 (text, n) -> protocol(text, n, classes),
@@ -136,8 +167,8 @@ final class ExperimentLoader {
 
     /** An algorithm with parameters in parentheses. */
     private static Protocol<?> protocol(String text, int n, ClassPath classes) {
-        int open = text.indexOf('(');
-        String name = open < 0 ? text : text.substring(0, open).strip();
+        String name = protocolName(text);
+        int open = text.indexOf('(', name.length());
         List<String> parameters = new ArrayList<>();
         if (open >= 0 && text.endsWith(")")) {
             for (String parameter : text.substring(open + 1, text.length() - 1).split(",", 0)) {

@@ -65,7 +65,7 @@ public final class ExploreCommand implements Command {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROTOCOL",
-            description = "Names from the catalogue, or classes on --classpath.")
+            description = "Your .java files or classes, or names from the catalogue.")
     List<String> names = List.of();
 
     @Option(names = "--all", description = "Explore the whole catalogue.")
@@ -218,10 +218,13 @@ public final class ExploreCommand implements Command {
                     + " --again and --always take no --rounds");
         }
         Set<String> chosen = Protocols.chosen(names, all, classPath);
-        ClassPath path = classPath.get(console);
+        ClassPath path = classPath.including(console, names).get(console);
         List<Protocol<?>> protocols = new ArrayList<>();
         for (String name : chosen) {
             Class<?> type = Protocols.find(name, path);
+            if (protocols.stream().anyMatch(known -> known.type() == type)) {
+                continue;
+            }
             Protocol<?> protocol = Protocols.make(type, parameters.values(type, group.n), group.n);
             Protocols.noteOverridden(protocol, console);
             Protocols.warnOfHashOrder(protocol, console);

@@ -39,7 +39,7 @@ abstract class NewGroupCommand extends Question {
                             + " to replace the group anyway, stop all members first");
         });
         LogHost.Builder builder = LogHost.builder();
-        group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group, name)));
+        group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group)));
         return LogCheckCommand.describe(write(console, LogAdmin.of(builder, group)));
     }
 

@@ -97,10 +97,8 @@ final class ServeCommand implements Command {
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
         if (group.code().protocol().isPresent()) {
-            Optional<SlotProtocol> admitted = admission.admit(
-                    console,
-                    file.protocol(console, group, group.code().protocol().get()),
-                    LogInternals.hasStore(group, member));
+            Optional<SlotProtocol> admitted =
+                    admission.admit(console, file.protocol(console, group), LogInternals.hasStore(group, member));
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;
             }

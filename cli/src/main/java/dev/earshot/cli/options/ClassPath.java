@@ -2,36 +2,49 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.sources.SourceFile;
+import dev.earshot.cli.sources.StaleClassCheck;
+import dev.earshot.experiments.SettingLine;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.ProtocolScanner.Found;
 import dev.earshot.specs.lockstep.CodeIdentity;
+import dev.earshot.verifier.report.launch.ShellWords;
 import java.io.File;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where an operator's own classes are: jars and folders of class files. */
+/** An operator's own classes: those compiled from source files, and those in jars and folders. */
 public final class ClassPath {
     /** The name of the loader of these classes, by which a stack frame tells that its code is the operator's. */
     private static final String LOADER = "--classpath";
 
+    private static final Pattern NAMED_CLASS = Pattern.compile("class:\\s*([\\p{javaJavaIdentifierPart}.]+)");
+
     private final String text;
+    private final Map<String, Path> sources;
     private final Map<Path, String> places;
+    private final Optional<StaleClassCheck> staleness;
     private final ClassLoader loader;
 
-    private ClassPath(String text, Map<Path, String> places) {
+    /** @param places begin with the classes of the sources, if there are any */
+    private ClassPath(
+            String text, Map<String, Path> sources, Map<Path, String> places, Optional<StaleClassCheck> staleness) {
         this.text = text;
+        this.sources = sources;
         this.places = places;
+        this.staleness = staleness;
         if (places.isEmpty()) {
             this.loader = ClassPath.class.getClassLoader();
         } else {
@@ -44,30 +57,106 @@ public final class ClassPath {
 
     /** No classes but those of Earshot. */
     public static ClassPath empty() {
-        return new ClassPath("", Map.of());
+        return new ClassPath("", Map.of(), Map.of(), Optional.empty());
     }
 
     /**
-     * The jars and folders in the text, separated as on this system.
+     * The classes of the code as it is now.
      *
-     * @throws InputException if there is none at a place
+     * @throws InputException if there is nothing at a place
+     * @throws dev.earshot.cli.sources.CompilationException if a source has errors
      */
-    public static ClassPath of(String text, Console console) {
+    public static ClassPath of(CodeLocation code, Console console) {
+        code.requireReadable(console);
+        Map<String, Path> sources = code.sources(console);
+        Map<Path, String> precompiled = code.places(console);
         Map<Path, String> places = new LinkedHashMap<>();
-        for (String entry : text.split(File.pathSeparator, -1)) {
-            try {
-                Path place = console.resolve(Path.of(entry));
-                if (entry.isEmpty() || !Files.isReadable(place)) {
-                    throw new InputException("--classpath names '" + entry
-                            + "', which is not a readable folder or jar; give folders of class files and jars, separated by '"
-                            + File.pathSeparator + "'");
-                }
-                places.putIfAbsent(place, entry);
-            } catch (InvalidPathException e) {
-                throw new InputException("--classpath names '" + entry + "', which is not a valid path", e);
-            }
+        code.compile(console)
+                .ifPresent(
+                        compiled -> places.put(compiled.classes(), String.join(File.pathSeparator, sources.keySet())));
+        places.putAll(precompiled);
+        StaleClassCheck staleness = new StaleClassCheck(console, code.project(), precompiled.keySet());
+        return new ClassPath(String.join(File.pathSeparator, places.values()), sources, places, Optional.of(staleness));
+    }
+
+    /** The same places in a new loader, which shares no static state with this one. */
+    ClassPath reloaded() {
+        return new ClassPath(text, sources, places, staleness);
+    }
+
+    List<Path> places() {
+        return List.copyOf(places.keySet());
+    }
+
+    /** The source files that were named. */
+    public List<Path> sources() {
+        return List.copyOf(sources.values());
+    }
+
+    /**
+     * The binary name of the protocol in a source file: the one that is named like the file, or else the only one.
+     *
+     * @throws InputException if the file is not on this path, or has no such protocol
+     */
+    String protocolIn(String source) {
+        SourceFile file = SourceFile.read(
+                Optional.ofNullable(sources.get(source)).orElseThrow(() -> CodeLocation.unreadableSource(source)));
+        List<Found> declared = ProtocolScanner.in(places().subList(0, 1), loader, name -> isFrom(file, name));
+        List<String> runnable =
+                declared.stream().filter(ClassPath::isRunnable).map(Found::name).toList();
+        if (runnable.contains(file.className())) {
+            return file.className();
+        } else if (runnable.size() == 1) {
+            return runnable.get(0);
+        } else if (runnable.isEmpty()) {
+            throw new InputException("'" + source + "' has no protocol"
+                    + declared.stream()
+                            .map(it -> "; " + it.name() + " is none, since " + it.reason())
+                            .collect(Collectors.joining())
+                    + "; name a file with a concrete subclass of RoundProcess");
         }
-        return new ClassPath(text, places);
+        throw new InputException(
+                "'" + source + "' has " + runnable.size() + " protocols: " + String.join(", ", runnable)
+                        + "; name one, as in " + ShellWords.line(List.of(runnable.get(0), "--classpath", source)));
+    }
+
+    private boolean isFrom(SourceFile file, String name) {
+        return uninitialised(name)
+                .filter(type -> type.getPackageName().equals(file.packageName())
+                        && file.path().endsWith(ClassOrigin.sourceFile(type)))
+                .isPresent();
+    }
+
+    private Optional<Class<?>> uninitialised(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError | SecurityException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Compares the classes that settings name, as in {@code class:my.Policy}, with their sources. */
+    public void checkClassesIn(List<SettingLine> settings) {
+        settings.stream()
+                .flatMap(setting -> setting.values().stream())
+                .flatMap(value -> NAMED_CLASS.matcher(value.text()).results())
+                .flatMap(named -> uninitialised(named.group(1)).stream())
+                .forEach(this::checkAge);
+    }
+
+    private void checkAge(Class<?> type) {
+        staleness.ifPresent(it -> it.check(type));
+    }
+
+    /**
+     * Looks for the reason why no class of the operator has this name.
+     *
+     * @throws InputException if its folder is named wrongly, or its source is not compiled
+     */
+    void checkMissing(String name) {
+        refuseMisplaced(name);
+        staleness.ifPresent(it -> it.checkUncompiled(
+                name, Catalog.find(name).map(entry -> entry.type().getName())));
     }
 
     /**
@@ -75,17 +164,20 @@ public final class ClassPath {
      *
      * @throws InputException if a place cannot be read
      */
-    List<Found> named(String simpleName) {
+    public List<Found> named(String simpleName) {
         return found(name -> ProtocolScanner.hasSimpleName(name, simpleName));
     }
 
     /** The names of the classes on the path that can be run, with or without claims. */
     public List<String> protocols() {
         return found(name -> true).stream()
-                .filter(it ->
-                        it.kind() == ProtocolScanner.Kind.PROTOCOL || it.kind() == ProtocolScanner.Kind.WITHOUT_CLAIMS)
+                .filter(ClassPath::isRunnable)
                 .map(Found::name)
                 .toList();
+    }
+
+    private static boolean isRunnable(Found found) {
+        return found.kind() == ProtocolScanner.Kind.PROTOCOL || found.kind() == ProtocolScanner.Kind.WITHOUT_CLAIMS;
     }
 
     private List<Found> found(Predicate<String> wanted) {
@@ -100,10 +192,11 @@ public final class ClassPath {
      * The class with this name as {@link Class#getName} gives it, if there is one. It is the class of the
      * catalogue only if the path changes neither that class nor one that it uses.
      *
-     * @throws InputException if there is one that cannot be loaded
+     * @throws InputException if there is one that cannot be loaded, or a class of the project is outdated
      */
     public Optional<Class<?>> find(String name) {
         try {
+            checkAge(Class.forName(name, false, loader));
             return Optional.of(ofCatalogueIfSame(Class.forName(name, true, loader)));
         } catch (ClassNotFoundException e) {
             return Optional.empty();
@@ -113,6 +206,7 @@ public final class ClassPath {
                             + "; fix it so that the class can be loaded",
                     e);
         } catch (LinkageError e) {
+            MisplacedClasses.refuse(name, places);
             throw new InputException(
                     LinkageErrorAdvice.explain("class " + name, e)
                             .orElse("class " + name + " cannot be loaded: " + e
@@ -121,6 +215,19 @@ public final class ClassPath {
                                     + " or older, and put its dependencies on --classpath"),
                     e);
         }
+    }
+
+    /** Like {@link #find}, for the class of a recorded run, which is refused if its folder is named wrongly. */
+    public Optional<Class<?>> findRecorded(String name) {
+        Optional<Class<?>> type = find(name);
+        if (type.isEmpty()) {
+            refuseMisplaced(name);
+        }
+        return type;
+    }
+
+    private void refuseMisplaced(String name) {
+        named(ProtocolScanner.simpleName(name)).forEach(found -> MisplacedClasses.refuse(found.name(), places));
     }
 
     private static Class<?> ofCatalogueIfSame(Class<?> type) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ClassPathSnapshot(List<Path> places, Set<Path> reached, Map<Path, String> stamps) {
-    private static final long PAUSE_MILLIS = 40;
+    static final long PAUSE_MILLIS = 40;
 
     /** The files as they are now. */
     public static ClassPathSnapshot in(List<Path> places) {
@@ -43,7 +43,7 @@ public record ClassPathSnapshot(List<Path> places, Set<Path> reached, Map<Path, 
         }
     }
 
-    private static Map<Path, String> stamps(Set<Path> places) {
+    static Map<Path, String> stamps(Set<Path> places) {
         Map<Path, String> stamps = new TreeMap<>();
         for (Path place : places) {
             try {
@@ -87,9 +87,13 @@ public record ClassPathSnapshot(List<Path> places, Set<Path> reached, Map<Path, 
         return now;
     }
 
+    boolean isCurrent() {
+        return stamps(reached).equals(stamps);
+    }
+
     /** Returns when the files are others. */
     public void awaitChange() throws InterruptedException {
-        while (stamps(reached).equals(stamps)) {
+        while (isCurrent()) {
             Thread.sleep(PAUSE_MILLIS);
         }
     }

@@ -4,11 +4,9 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.specs.lockstep.Protocol;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -35,11 +33,18 @@ public final class GroupFileOptions {
 
     /** The classes of the option, or else those of the file. */
     public ClassPath classes(Console console, GroupConfig group) {
-        List<Path> places = group.code().classPath();
-        return classPath.text != null || places.isEmpty()
-                ? classPath.get(console)
-                : ClassPath.of(
-                        places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), console);
+        classPath.defaultTo(group.code().classPath());
+        return classPath.get(console);
+    }
+
+    /** The same, with the source that the file names as its protocol, if it names one. */
+    public ClassPath classesWithProtocol(Console console, GroupConfig group) {
+        classPath.including(console, protocolOfFile(console, group).stream().toList());
+        return classes(console, group);
+    }
+
+    private Optional<String> protocolOfFile(Console console, GroupConfig group) {
+        return group.code().protocol().map(name -> Protocols.namedIn(file, name, console));
     }
 
     /** The command with these arguments and the classes of the group, as typed into a shell. */
@@ -48,12 +53,18 @@ public final class GroupFileOptions {
         return classPath.command(arguments, path.isEmpty() ? List.of() : List.of("--classpath", path));
     }
 
+    /** The algorithm of the file. */
+    public Protocol<?> protocol(Console console, GroupConfig group) {
+        return protocol(console, group, null);
+    }
+
     /** The algorithm with this name, or that of the file if the name is null. */
     public Protocol<?> protocol(Console console, GroupConfig group, String name) {
         String chosen = Optional.ofNullable(name)
-                .or(group.code()::protocol)
+                .or(() -> protocolOfFile(console, group))
                 .orElseThrow(() ->
                         new InputException(file + " names no algorithm; add a line such as protocol = LastVoting"));
+        classPath.including(console, List.of(chosen));
         Class<?> type = Protocols.find(chosen, classes(console, group));
         List<String> parameters = group.code().parameters().entrySet().stream()
                 .map(Object::toString)

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Which algorithm, with which parameters. */
 public final class ProtocolOptions {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -28,7 +28,7 @@ public final class ProtocolOptions {
      * @throws InputException if there is none, or its parameters do not allow such a group
      */
     public Protocol<?> load(Console console, int n) {
-        Class<?> type = Protocols.find(name, classPath.get(console));
+        Class<?> type = Protocols.find(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
         Protocols.noteOverridden(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);

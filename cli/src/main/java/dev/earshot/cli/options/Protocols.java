@@ -3,6 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
@@ -15,6 +16,9 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.order.HashOrderCheck;
 import dev.earshot.verifier.report.launch.LauncherScript;
 import dev.earshot.verifier.report.launch.ShellWords;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +46,7 @@ public final class Protocols {
         Set<String> chosen = new LinkedHashSet<>();
         for (Entry entry : all ? Catalog.entries() : List.<Entry>of()) {
             // a simple name could mean another class of the path
-            chosen.add(path.effective().isEmpty() ? entry.name() : entry.type().getName());
+            chosen.add(entry.type().getName());
         }
         chosen.addAll(names);
         if (chosen.isEmpty()) {
@@ -52,29 +56,43 @@ public final class Protocols {
     }
 
     /**
-     * The class of the algorithm with this name: the class of that full name, else the one on the path with that simple name, else the one of the catalogue.
+     * The class of the algorithm with this name: that of a source file, or the class of that full name, else the one on the path with that simple name, else the one of the catalogue.
      *
      * @throws InputException if there is none, or several on the path
      */
     public static Class<?> find(String name, ClassPath path) {
-        if (name.endsWith(".java") && path.find(name).isEmpty()) {
-            throw new InputException(
-                    "'" + name
-                            + "' is a source file; compile it, give the name of its class, and add the folder of the classes to --classpath");
+        if (SourceFile.isNamedBy(name) && path.find(name).isEmpty()) {
+            return path.find(path.protocolIn(name)).orElseThrow();
         }
-        return path.find(name)
-                .or(() -> bySimpleName(name, path))
-                .or(() -> Catalog.find(name)
-                        .flatMap(entry -> path.find(entry.type().getName())))
+        Optional<Class<?>> own = path.find(name).or(() -> bySimpleName(name, path));
+        if (own.isPresent()) {
+            return own.get();
+        }
+        path.checkMissing(name);
+        return Catalog.find(name)
+                .flatMap(entry -> path.find(entry.type().getName()))
                 .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
                         + Nearest.question(
                                 name,
                                 candidates(name, path),
                                 path.toString().isEmpty()
-                                        ? "see " + earshot()
-                                                + " list, or name a class of your own and add it to --classpath"
+                                        ? "see " + earshot() + " list, or name a .java file, or a class on --classpath"
                                         : "there is no such class on --classpath " + path
                                                 + " either; give its full name, as in dev.you.Algorithm")));
+    }
+
+    /** A protocol's name in a study or a group file. A source is looked for beside that file, then in the working directory. */
+    public static String namedIn(Path file, String name, Console console) {
+        if (!SourceFile.isNamedBy(name)) {
+            return name;
+        }
+        try {
+            Path written = Path.of(name.replace('\\', '/'));
+            Path beside = file.resolveSibling(written);
+            return (Files.exists(console.resolve(beside)) ? beside : written).toString();
+        } catch (InvalidPathException e) {
+            throw CodeLocation.unreadableSource(name);
+        }
     }
 
     /** The names that a mistyped one may stand for: those of the catalogue, and the user's in the form that was typed. */

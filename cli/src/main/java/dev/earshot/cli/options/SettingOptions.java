@@ -102,7 +102,9 @@ public final class SettingOptions {
             }
             entries.add(entry(key, text));
         }
-        Models models = new Models(protocol.classPath.get(console).loader(), console.directory(), rules);
+        ClassPath classes = protocol.classPath.get(console);
+        classes.checkClassesIn(entries);
+        Models models = new Models(classes.loader(), console.directory(), rules);
         Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);
         noteFilesRead(console, experiment);
         return experiment.onlySetting();

@@ -20,6 +20,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
@@ -44,7 +45,7 @@ public final class ReplayCommand extends Question {
         AKKA
     }
 
-    @Parameters(paramLabel = "FILE", description = "A run, in Informal Trace Format (ITF).")
+    @Parameters(index = "0", paramLabel = "FILE", description = "A run, in Informal Trace Format (ITF).")
     Path file;
 
     @Option(
@@ -74,6 +75,12 @@ public final class ReplayCommand extends Question {
     @Mixin
     ReplayOutputOptions outputs;
 
+    @Parameters(
+            index = "1..*",
+            paramLabel = "SOURCE",
+            description = "The .java files of the run's algorithm, unless it is compiled.")
+    List<String> sources = List.of();
+
     @Mixin
     ClassPathOption classPath;
 
@@ -87,12 +94,12 @@ public final class ReplayCommand extends Question {
         } catch (TypeConversionException e) {
             throw new InputException("'" + file + "' cannot be replayed: " + e.getMessage(), e);
         }
-        ClassPath path = classPath.get(console);
-        Class<?> type = path.find(recorded.protocol())
+        ClassPath path = classPath.includingSources(console, sources).get(console);
+        Class<?> type = path.findRecorded(recorded.protocol())
                 .orElseThrow(() -> new InputException(
                         "'" + file + "' is a run of " + recorded.protocol() + ", which is not in the catalogue"
                                 + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
-                                + "; add its classes to --classpath"));
+                                + "; name its .java file too, or add its classes to --classpath"));
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
         Protocols.noteOverridden(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);

@@ -82,8 +82,16 @@ public final class MergeCommand implements Command {
             throw new InputException(
                     "the options in '" + shards.name(0) + "' cannot be used here: " + e.getMessage(), e);
         }
+        useOnlyGivenSources(line.getCommandSpec());
         command.sharding().merge(shards);
         return command.run(console);
+    }
+
+    private static void useOnlyGivenSources(CommandSpec options) {
+        if (options.userObject() instanceof ClassPathOption path) {
+            path.useOnlyGivenSources();
+        }
+        options.mixins().values().forEach(MergeCommand::useOnlyGivenSources);
     }
 
     private List<String> arguments(Console console, StudyIdentity study, CommandLine line) {

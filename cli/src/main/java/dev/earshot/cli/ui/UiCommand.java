@@ -5,10 +5,12 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.ClassPathOption;
-import dev.earshot.cli.options.ClassPathSnapshot;
+import dev.earshot.cli.options.CodeLocation;
+import dev.earshot.cli.options.CodeWatch;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.cli.ui.worker.RequestForm;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "ui",
         description = {
             "Step through a run in a browser, change who hears whom, and see what the code does.",
-            "Serves one page on 127.0.0.1 and prints its address, until Ctrl-C. When class files on --classpath change,"
+            "Serves one page on 127.0.0.1 and prints its address, until Ctrl-C. When your sources or class files change,"
                     + " the run is executed and the claims are verified again."
         })
 public final class UiCommand implements Command {
@@ -34,13 +36,19 @@ public final class UiCommand implements Command {
     private static final int LAST_PORT = 65_535;
 
     @Parameters(
+            index = "0",
             arity = "0..1",
             paramLabel = "PROTOCOL|FILE",
-            description =
-                    "A name from the catalogue, a class on --classpath, or a kept run, FILE.itf.json. Without one,"
-                            + " choose in the page.")
+            description = "A .java file, a class of yours, a name from the catalogue, or a kept run, FILE.itf.json."
+                    + " Without one, choose in the page.")
     @Nullable
     String subject;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "SOURCE",
+            description = "The .java files of the run's algorithm, unless it is compiled.")
+    List<String> sources = List.of();
 
     @Mixin
     ClassPathOption classPath = new ClassPathOption();
@@ -82,13 +90,17 @@ public final class UiCommand implements Command {
             throw new InputException(
                     "--port " + port + " is not a port; give one from 1 to " + LAST_PORT + ", or none");
         }
-        List<Path> places = classPath.places(console);
-        ClassPathSnapshot loaded = ClassPathSnapshot.in(places);
+        if (subject != null && !isRun(subject)) {
+            classPath.including(console, List.of(subject));
+        }
+        CodeLocation code = classPath.includingSources(console, sources).locate(console);
+        CodeWatch loaded = CodeWatch.settled(console, code);
+        loaded.requireCompiled();
         try (WorkbenchSession session =
-                        new WorkbenchSession(console, places, new SavedRunFolder(console, runs), !noVerify, !noInfer);
+                        new WorkbenchSession(console, code, new SavedRunFolder(console, runs), !noVerify, !noInfer);
                 WorkbenchServer server = listening(console, session)) {
             begin(console, session);
-            Thread watcher = new Thread(() -> watch(loaded, session), "earshot-ui-classes");
+            Thread watcher = new Thread(() -> watch(console, code, loaded, session), "earshot-ui-classes");
             watcher.setDaemon(true);
             watcher.start();
             console.out().println("the workbench is at " + server.address());
@@ -115,7 +127,7 @@ public final class UiCommand implements Command {
     }
 
     private void begin(Console console, WorkbenchSession session) {
-        boolean isFile = subject != null && (subject.endsWith(".json") || subject.contains("/"));
+        boolean isFile = subject != null && isRun(subject);
         if ((subject == null || isFile) && (n != null || !parameters.isEmpty())) {
             throw new InputException("--n and -P are for a new run; name a PROTOCOL, or leave them out");
         }
@@ -132,11 +144,15 @@ public final class UiCommand implements Command {
         }
     }
 
-    private static void watch(ClassPathSnapshot first, WorkbenchSession session) {
+    private static boolean isRun(String subject) {
+        return subject.endsWith(".json") || (subject.contains("/") && !SourceFile.isNamedBy(subject));
+    }
+
+    private static void watch(Console console, CodeLocation code, CodeWatch first, WorkbenchSession session) {
         try {
-            for (ClassPathSnapshot loaded = first; !loaded.places().isEmpty(); session.reload()) {
+            for (CodeWatch loaded = first; !loaded.isEmpty(); session.reload()) {
                 loaded.awaitChange();
-                loaded = ClassPathSnapshot.settled(loaded.places());
+                loaded = CodeWatch.settled(console, code);
             }
         } catch (InterruptedException e) {
             // the command has ended

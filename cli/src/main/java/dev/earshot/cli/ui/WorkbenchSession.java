@@ -2,6 +2,7 @@ package dev.earshot.cli.ui;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.CodeLocation;
 import dev.earshot.cli.ui.RunBranches.Branch;
 import dev.earshot.cli.ui.worker.JsonBuilder;
 import dev.earshot.cli.ui.worker.RequestForm;
@@ -77,13 +78,13 @@ final class WorkbenchSession implements AutoCloseable {
     private Optional<Asked> asked = Optional.empty();
 
     /** @param verifying whether algorithms are verified without being asked */
-    WorkbenchSession(Console console, List<Path> classPath, SavedRunFolder kept, boolean verifying, boolean inferring) {
+    WorkbenchSession(Console console, CodeLocation code, SavedRunFolder kept, boolean verifying, boolean inferring) {
         this.inferring = inferring;
         this.kept = kept;
         this.verifying = verifying;
-        this.child = new WorkerProcess(console, WorkbenchWorker.command(console, classPath, IMPATIENT), RUN_PATIENCE);
+        this.child = new WorkerProcess(console, WorkbenchWorker.command(console, code, IMPATIENT), RUN_PATIENCE);
         this.runner = new DraftRunner(child);
-        List<String> patient = WorkbenchWorker.command(console, classPath, List.of());
+        List<String> patient = WorkbenchWorker.command(console, code, List.of());
         this.search = new BackgroundJob(() -> new WorkerProcess(console, patient, JOB_PATIENCE), this::announce);
         this.verification = new BackgroundJob(() -> new WorkerProcess(console, patient, JOB_PATIENCE), this::announce);
     }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "Use verify for claims that are not proved, and --weaken to try weaker assumptions."
         })
 public final class ExplainCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -87,7 +87,7 @@ public final class ExplainCommand extends Question {
             throw new InputException("--claim needs --weaken or --guards");
         }
         Reader reader = SourceFolders.reader(console.directory());
-        Class<?> type = Protocols.findProvable(name, classPath.get(console));
+        Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);

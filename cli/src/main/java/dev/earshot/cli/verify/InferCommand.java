@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "The invariants are compiled and verified with the claims; the exit code is that of verify."
         })
 public final class InferCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -64,7 +64,7 @@ public final class InferCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        Class<?> type = Protocols.findProvable(name, classPath.get(console));
+        Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);

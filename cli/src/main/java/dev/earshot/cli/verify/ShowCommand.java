@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Nothing is proved, and parameters stand for all their values."
         })
 public final class ShowCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -57,7 +57,7 @@ public final class ShowCommand extends Question {
         if (folder != null) {
             console.folders().take(console, folder, "--smt");
         }
-        Class<?> type = Protocols.findProvable(name, classPath.get(console));
+        Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
         Extract extract = Extract.of(SourceFolders.reader(console.directory()), protocol);
         Map<String, Object> data = new LinkedHashMap<>();

@@ -45,7 +45,7 @@ public final class SweepCommand extends Question {
     private static final int LARGEST_EXPLORED = 16;
     private static final int MOST = 10_000;
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -78,7 +78,7 @@ public final class SweepCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        Class<?> type = Protocols.find(name, classPath.get(console));
+        Class<?> type = Protocols.find(name, classPath.get(console, name));
         if (n != null && n > LARGEST_EXPLORED) {
             throw new InputException("--n " + n + " is too large to explore; give at most " + LARGEST_EXPLORED
                     + ", or leave --n out to verify for every n");

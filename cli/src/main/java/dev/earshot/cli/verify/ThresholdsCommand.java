@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
                     + " or if a termination or a reachable claim fails under it."
         })
 public final class ThresholdsCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name = "";
 
     @Mixin
@@ -45,7 +45,7 @@ public final class ThresholdsCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        Class<?> type = Protocols.findProvable(name, classPath.get(console));
+        Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
         Protocols.noteOverridden(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);

@@ -54,7 +54,7 @@ public final class VerifyCommand implements Command {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROTOCOL",
-            description = "Names from the catalogue, or classes on --classpath.")
+            description = "Your .java files or classes, or names from the catalogue.")
     List<String> names = List.of();
 
     @Option(names = "--all", description = "Verify the whole catalogue, except the protocols that have no proof.")
@@ -199,6 +199,11 @@ public final class VerifyCommand implements Command {
         given = Optional.of(store);
     }
 
+    /** Takes the project's classes as they are, since the user's own build may be running. */
+    public void skipBuild() {
+        classPath.skipBuild();
+    }
+
     /** Lets the command end without a report as soon as this completes, since its class files are outdated then. */
     public void abandonOn(CompletableFuture<?> change) {
         outdated = change;
@@ -310,6 +315,7 @@ public final class VerifyCommand implements Command {
         leftOut()
                 .forEach(entry ->
                         chosen.removeAll(List.of(entry.name(), entry.type().getName())));
+        classPath.including(console, names);
         Map<String, Class<?>> types = new LinkedHashMap<>();
         for (String name : chosen) {
             // a loader for each, so that no static state is shared
@@ -377,7 +383,8 @@ public final class VerifyCommand implements Command {
         if (format == Format.TEXT && !annotations) {
             return whole;
         }
-        List<Path> near = new ArrayList<>(classPath.places(console));
+        List<Path> near = new ArrayList<>(classPath.get(console).sources());
+        near.addAll(classPath.places(console));
         near.add(console.directory());
         return whole.sourcesIn(SourceFolders.repository(console.directory()), near);
     }

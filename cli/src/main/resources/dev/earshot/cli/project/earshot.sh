@@ -31,7 +31,7 @@ load() {
 
 load java
 load build
-build_project "$@"
+resolved || fetch_libraries
 jars=$(cat "$work/classpath")
 
 load start
@@ -39,5 +39,5 @@ choose_options "$@"
 [ -n "${CI:-}" ] || use_class_archive "$jars" "$own/target/cds"
 set -f
 # shellcheck disable=SC2086 # several options, by intent
-start "$repair" -Dearshot.command="$home/${0##*/}" -Dearshot.classpath="${classpath?}" \
+start "$repair" -Dearshot.command="$home/${0##*/}" -Dearshot.project="$home" \
   -Dearshot.repository="$home/.earshot/repository" ${EARSHOT_JAVA_OPTS:-} -cp "$jars" dev.earshot.cli.Main "$@"

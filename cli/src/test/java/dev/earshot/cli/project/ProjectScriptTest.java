@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A project's script, with scripts that stand in for Maven and Java. */
 class ProjectScriptTest {
     private static final String FETCHING = "earshot: fetching the libraries\n";
-    private static final String COMPILING = "earshot: compiling the project\n";
 
     @TempDir
     Path folder;
@@ -38,7 +35,6 @@ class ProjectScriptTest {
                 #!/bin/sh
                 case $* in
                   *build-classpath) : >"$PWD/a jar"; printf %s "$PWD/a jar" >.earshot/target/classpath ;;
-                  *) [ ! -e broken ] || { echo 'Vote.java: error'; exit 1; }; mkdir -p target/classes core/target/classes ;;
                 esac
                 """);
         files.writeScript("jdk/bin/java", """
@@ -63,10 +59,10 @@ class ProjectScriptTest {
     }
 
     @Test
-    void it_starts_earshot_with_the_classes_of_all_modules_and_passes_on_the_exit_code() throws Exception {
-        assertThat(run("verify")).isEqualTo(FETCHING + COMPILING + """
+    void it_starts_earshot_with_the_projects_folder_and_passes_on_the_exit_code() throws Exception {
+        assertThat(run("verify")).isEqualTo(FETCHING + """
                 -Dearshot.command=my votes/earshot
-                -Dearshot.classpath=my votes/core/target/classes:my votes/target/classes
+                -Dearshot.project=my votes
                 -Dearshot.repository=my votes/.earshot/repository
                 -cp
                 %s/a jar
@@ -140,50 +136,6 @@ class ProjectScriptTest {
         assertThat(run("list"))
                 .isEqualTo("error: '" + file
                         + "' cannot be read; restore .earshot with the installed earshot new --upgrade\nexit 3");
-    }
-
-    @Test
-    void it_gives_no_verdict_on_classes_that_are_older_than_their_sources() throws Exception {
-        run("verify");
-        Files.setLastModifiedTime(project.resolve(".earshot/target/compiled"), FileTime.fromMillis(0));
-        Files.createFile(project.resolve("broken"));
-
-        String refusal =
-                COMPILING + "Vote.java: error\nerror: compiling the project failed, see above; the same by hand,"
-                        + " in 'my votes': ./mvnw -B -q compile\nexit 3";
-        assertThat(run("verify")).isEqualTo(refusal);
-        assertThat(run("verify")).isEqualTo(refusal);
-        assertThat(run("list")).endsWith("\nlist\nexit 2");
-    }
-
-    @Tag("medium")
-    @ParameterizedTest
-    @ValueSource(strings = {"core/src/main/java/Vote.java", "sources/Vote.java"})
-    void a_changed_source_with_an_old_time_is_compiled(String name) throws Exception {
-        Path source = project.resolve(name);
-        Files.createDirectories(source.getParent());
-        Files.writeString(source, "right");
-        run("verify");
-        assertThat(run("verify")).doesNotContain(COMPILING);
-
-        Files.writeString(source, "wrong");
-        Files.setLastModifiedTime(source, FileTime.fromMillis(0));
-
-        assertThat(run("verify")).startsWith(COMPILING);
-        assertThat(Files.getLastModifiedTime(source)).isGreaterThan(FileTime.fromMillis(0));
-        assertThat(run("verify")).doesNotContain(COMPILING);
-    }
-
-    @Test
-    void a_class_in_two_folders_is_refused_unless_the_class_path_is_given() throws Exception {
-        run("verify");
-        Files.createFile(project.resolve("target/classes/Vote.class"));
-        Files.createFile(project.resolve("core/target/classes/Vote.class"));
-
-        assertThat(run("verify"))
-                .startsWith("error: 'Vote.class' is in more than one of 'my votes/core/target/classes:")
-                .endsWith("exit 3");
-        assertThat(run("verify --classpath=a")).endsWith("exit 2");
     }
 
     @Test

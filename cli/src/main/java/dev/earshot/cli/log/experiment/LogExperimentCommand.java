@@ -53,7 +53,7 @@ public final class LogExperimentCommand implements Command {
     @Mixin
     Help help = new Help();
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
     List<String> names = new ArrayList<>();
 
     @Mixin
@@ -133,7 +133,7 @@ public final class LogExperimentCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         checkOptions(console);
-        ClassPath classes = classPath.get(console);
+        ClassPath classes = classPath.including(console, names).get(console);
         Map<String, SlotProtocol> protocols = protocols(classes);
         LogExperimentSettings conditions = conditions(console, classes);
         Map<String, String> likes = new LinkedHashMap<>();
@@ -242,7 +242,9 @@ public final class LogExperimentCommand implements Command {
         String baseline = standard.protocol().name();
         Map<String, SlotProtocol> protocols = new LinkedHashMap<>(Map.of(baseline, standard));
         for (String name : names) {
-            if (name.equals(baseline) && classPath.given().isEmpty()) {
+            if (name.equals(baseline)
+                    && classPath.given().isEmpty()
+                    && classes.named(name).isEmpty()) {
                 continue;
             }
             Class<?> type = Protocols.find(name, classes);

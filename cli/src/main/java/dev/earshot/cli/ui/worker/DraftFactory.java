@@ -73,9 +73,11 @@ final class DraftFactory {
         ItfFile file =
                 form.has("file") ? Recordings.read(console, Path.of(name)) : ItfFile.parse(name, form.text("text"));
         ScheduleDraft.requireWithinLimits(file.n(), 0);
-        Class<?> type = classes.find(file.protocol())
-                .orElseThrow(() -> new InputException("'" + name + "' is a run of " + file.protocol()
-                        + ", which is not in the catalogue and not on --classpath; add its classes to --classpath"));
+        Class<?> type = classes.findRecorded(file.protocol())
+                .orElseThrow(
+                        () -> new InputException(
+                                "'" + name + "' is a run of " + file.protocol()
+                                        + ", which is not in the catalogue and not on --classpath; name its .java file too, or add its classes to --classpath"));
         Protocol<?> protocol = Protocols.make(type, file.parameters());
         Recording recording = file.decode(protocol);
         ScheduleDraft draft = LoadedDraft.draft(protocol, recording.schedule());

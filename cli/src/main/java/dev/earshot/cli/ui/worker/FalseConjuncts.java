@@ -5,6 +5,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.diagram.ClaimEvaluation;
 import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -53,6 +54,7 @@ final class FalseConjuncts {
                         .and(
                                 "source",
                                 line(
+                                        protocol,
                                         home == null ? protocol.type().getPackageName() : home,
                                         part.where().file(),
                                         part.where().line())));
@@ -64,7 +66,7 @@ final class FalseConjuncts {
             if (truth.name().equals(claim)) {
                 StackTraceElement stated = truth.where();
                 String home = stated.getClassName().replaceFirst("\\.?[^.]*$", "");
-                json.and("source", line(home, stated.getFileName(), stated.getLineNumber()));
+                json.and("source", line(protocol, home, stated.getFileName(), stated.getLineNumber()));
             }
         }
         return json;
@@ -96,15 +98,18 @@ final class FalseConjuncts {
                 : Stream.concat(whole, good.links().stream().map(GoodPhases.Link::reached));
     }
 
-    /** Only Java files below the working directory are read, whatever a class file names. */
-    private @Nullable String line(String home, @Nullable String name, int line) {
+    /** Only Java files beside the classes or below the working directory are read, whatever a class file names. */
+    private @Nullable String line(Protocol<?> protocol, String home, @Nullable String name, int line) {
         if (name == null || !name.matches("[^/\\\\\\x00]+\\.java") || line < 1) {
             return null;
         }
-        for (Path root : SourceFolders.roots(directory)) {
+        List<Path> classes = ClassOrigin.location(protocol.type()).stream().toList();
+        for (Path root : Stream.concat(classes.stream(), SourceFolders.roots(directory).stream())
+                .toList()) {
+            Path allowed = classes.contains(root) ? root : directory;
             Path file = root.resolve(home.replace('.', '/')).resolve(name);
             try {
-                if (file.toRealPath().startsWith(directory.toRealPath()) && Files.size(file) <= LARGEST_SOURCE) {
+                if (file.toRealPath().startsWith(allowed.toRealPath()) && Files.size(file) <= LARGEST_SOURCE) {
                     List<String> lines = Files.readAllLines(file);
                     return line <= lines.size() ? lines.get(line - 1).strip() : null;
                 }

@@ -2,6 +2,7 @@ package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.CodeLocation;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.ui.worker.WorkerChannel.Call;
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
@@ -19,16 +20,16 @@ final class TaskDispatcher {
     private static final int KEPT = 2;
 
     private final Console console;
-    private final String classPath;
+    private final CodeLocation code;
     private final IntConsumer progress;
     private final FalseConjuncts conjuncts;
     private final VerifyTask verdicts;
     private final List<LoadedDraft> recent = new ArrayList<>();
     private @Nullable ClassPath classes;
 
-    TaskDispatcher(Console console, String classPath, IntConsumer progress, Consumer<String> activity) {
+    TaskDispatcher(Console console, CodeLocation code, IntConsumer progress, Consumer<String> activity) {
         this.console = console;
-        this.classPath = classPath;
+        this.code = code;
         this.progress = progress;
         this.conjuncts = new FalseConjuncts(console.directory());
         this.verdicts = new VerifyTask(console, activity);
@@ -110,6 +111,6 @@ final class TaskDispatcher {
 
     /** The classes as they are compiled now. */
     private ClassPath fresh() {
-        return classPath.isEmpty() ? ClassPath.empty() : ClassPath.of(classPath, console);
+        return ClassPath.of(code, console);
     }
 }

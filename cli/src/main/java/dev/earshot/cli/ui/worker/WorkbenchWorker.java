@@ -5,6 +5,8 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.CodeLocation;
+import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.cli.ui.worker.WorkerChannel.Call;
 import dev.earshot.cli.ui.worker.WorkerChannel.Failed;
 import dev.earshot.cli.ui.worker.WorkerChannel.Message;
@@ -12,7 +14,6 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.itf.MalformedFileException;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
-import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The main class of the child process. It answers one call after another, and ends when its input is closed. */
@@ -43,16 +43,16 @@ public final class WorkbenchWorker {
     @SuppressWarnings("UnusedVariable")
     private byte[] reserve = new byte[1 << 20];
 
-    private WorkbenchWorker(Console console, String classPath) {
+    private WorkbenchWorker(Console console, CodeLocation code) {
         this.tasks = new TaskDispatcher(
                 console,
-                classPath,
+                code,
                 index -> send(new WorkerChannel.Step(index)),
                 text -> send(new WorkerChannel.Activity(text)));
     }
 
     /** The command that starts a worker for these classes; the server's own options override those given. */
-    public static List<String> command(Console console, List<Path> classPath, List<String> options) {
+    public static List<String> command(Console console, CodeLocation code, List<String> options) {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+IgnoreUnrecognizedVMOptions",
@@ -66,11 +66,11 @@ public final class WorkbenchWorker {
         own.stream().filter(it -> INHERITED.stream().anyMatch(it::startsWith)).forEach(words::add);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), WorkbenchWorker.class.getName()));
         words.add(console.caches().toString());
-        words.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        words.addAll(code.arguments());
         return words;
     }
 
-    /** @param args the cache folder, and the user's class path, which may be empty */
+    /** @param args the cache folder, and where the user's code is */
     public static void main(String[] args) throws IOException {
         Locale.setDefault(Locale.ROOT);
         // a jar that was replaced is to be read anew
@@ -88,7 +88,8 @@ public final class WorkbenchWorker {
                 false,
                 System::nanoTime,
                 new Folders());
-        WorkbenchWorker worker = new WorkbenchWorker(console, args.length > 1 ? args[1] : "");
+        WorkbenchWorker worker =
+                new WorkbenchWorker(console, CodeLocation.parse(List.of(args).subList(1, args.length)));
         Runtime.getRuntime().addShutdownHook(new Thread(worker::reportExit));
         ExecutorService busy = Executors.newSingleThreadExecutor();
         try {
@@ -122,6 +123,7 @@ public final class WorkbenchWorker {
         try {
             return tasks.answer(call);
         } catch (InputException
+                | CompilationException
                 | ProtocolException
                 | StepException
                 | MalformedFileException

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.cli.Hoarder;
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.CodeLocation;
 import dev.earshot.cli.ui.worker.WorkerChannel.Call;
 import dev.earshot.cli.ui.worker.WorkerChannel.Task;
 import dev.earshot.specs.HeardOfSets;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What an edit leaves as it is. */
 class DraftEditorTest {
     private final TaskDispatcher tasks =
-            new TaskDispatcher(Console.ofProcess(Map.of()), "", step -> {}, activity -> {});
+            new TaskDispatcher(Console.ofProcess(Map.of()), CodeLocation.NONE, step -> {}, activity -> {});
 
     private ScheduleDraft edited(String created, String... edits) {
         ScheduleDraft draft = tasks.answer(new Call(Task.CREATE, RequestForm.parse(created), List.of()))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.CodeLocation;
 import dev.earshot.cli.ui.worker.WorkerChannel.Call;
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.cli.ui.worker.WorkerChannel.Task;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** What a worker answers, without its process. */
 class TaskDispatcherTest {
     private final TaskDispatcher tasks =
-            new TaskDispatcher(Console.ofProcess(Map.of()), "", step -> {}, activity -> {});
+            new TaskDispatcher(Console.ofProcess(Map.of()), CodeLocation.NONE, step -> {}, activity -> {});
     private ScheduleDraft draft;
 
     private Done call(Task task, RequestForm form, ScheduleDraft... drafts) {
@@ -154,7 +155,7 @@ class TaskDispatcherTest {
         edit("add&count=2", "lie&at=1&from=1&to=0&value=9", "lie&at=2&from=2&to=0&value=8");
         List<Integer> begun = new ArrayList<>();
 
-        Done saved = new TaskDispatcher(Console.ofProcess(Map.of()), "", begun::add, activity -> {})
+        Done saved = new TaskDispatcher(Console.ofProcess(Map.of()), CodeLocation.NONE, begun::add, activity -> {})
                 .answer(new Call(Task.EXPORT, RequestForm.parse("format=itf&faulty=2"), List.of(draft)));
 
         assertThat(begun).containsExactly(0, 1);
