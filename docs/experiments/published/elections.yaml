@@ -1,5 +1,5 @@
 # After Ongaro, "Consensus: Bridging Theory and Practice", 2014, the chapter on leader election. The old leader, p4, is down.
-# Compile RaftTerms.java, and pass its folder as --classpath. Equal timeouts elect nobody, so pass --undecided 100%.
+# Pass RaftTerms.java as --classpath. Equal timeouts elect nobody, so pass --undecided 100%.
 experiment: elections
 question: How long does Raft take to elect a leader, by the range of its random timeouts?
 protocol: RaftTerms
