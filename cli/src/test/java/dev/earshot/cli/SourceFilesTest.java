@@ -154,6 +154,16 @@ class SourceFilesTest {
     }
 
     @Test
+    void a_source_on_which_the_compiler_fails_gives_no_stack_trace() throws IOException {
+        write("Still.java", text("Still", "(".repeat(200_000) + "1" + ")".repeat(200_000)));
+
+        Ran ran = run("verify Still.java");
+
+        assertThat(ran.err()).contains("StackOverflowError").doesNotContain("\tat ");
+        assertExit(3, ran);
+    }
+
+    @Test
     void errors_are_shown_as_javac_shows_them() throws IOException {
         write("own/Still.java", text("Still", "true"));
 
@@ -173,9 +183,9 @@ class SourceFilesTest {
     @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "windows-1252, false"})
     void a_file_from_windows_is_read(String charset, boolean hasMark) throws IOException {
         String source = (hasMark ? "\uFEFF" : "") + "/* package a; */ // é\n" + text("Still", "'é' - 232");
-        Files.writeString(folder.resolve("Still (1).java"), source.replace("\n", "\r\n"), Charset.forName(charset));
+        Files.writeString(folder.resolve("Still (1).JAVA"), source.replace("\n", "\r\n"), Charset.forName(charset));
 
-        assertExit(0, sample(folder, "Still (1).java"));
+        assertExit(0, sample(folder, "Still (1).JAVA"));
     }
 
     @Test

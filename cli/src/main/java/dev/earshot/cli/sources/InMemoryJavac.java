@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -30,6 +31,9 @@ import javax.tools.ToolProvider;
 final class InMemoryJavac extends ForwardingJavaFileManager<StandardJavaFileManager> {
     /** The newest class files on which the verifier is tested. */
     private static final int NEWEST_RELEASE = 25;
+
+    /** Javac prints its own stack when it fails, as on an expression that is nested too deeply. */
+    private static final Pattern STACK_FRAME = Pattern.compile("\tat \\S+\\(.*\\)");
 
     private final SourcePath sources;
     private final Path directory;
@@ -75,15 +79,15 @@ final class InMemoryJavac extends ForwardingJavaFileManager<StandardJavaFileMana
             isCompiled =
                     javac.getTask(diagnostics, this, null, options, null, units).call();
         } catch (RuntimeException e) {
-            // javac wraps whatever is thrown inside it
-            if (e.getCause() instanceof StackOverflowError) {
-                throw new InputException(
-                        "the source is nested too deeply for the compiler; split its longest expression", e);
-            }
+            // javac wraps what a file object throws
             throw e.getCause() instanceof InputException unreadable ? unreadable : e;
         }
         if (!isCompiled) {
-            throw new CompilationException(diagnostics.toString().lines().collect(Collectors.joining("\n")));
+            throw new CompilationException(diagnostics
+                    .toString()
+                    .lines()
+                    .filter(STACK_FRAME.asMatchPredicate().negate())
+                    .collect(Collectors.joining("\n")));
         }
     }
 

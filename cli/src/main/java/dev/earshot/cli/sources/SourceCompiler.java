@@ -58,6 +58,7 @@ public final class SourceCompiler {
         for (String file : files.keySet()) {
             // the loader would take Earshot's class, and the verdict would not be about the source
             if (file.endsWith(".class")
+                    && !file.endsWith("-info.class")
                     && !file.startsWith("dev/earshot/protocols/")
                     && SourceCompiler.class.getResource("/" + file) != null) {
                 throw new InputException("the sources declare "

@@ -26,7 +26,7 @@ public record SourceFile(Path path, String text, Optional<String> problem) {
 
     /** Whether an argument has the form of a source file's name. */
     public static boolean isNamedBy(String argument) {
-        return argument.endsWith(SUFFIX);
+        return argument.endsWith(SUFFIX) || argument.endsWith(".JAVA");
     }
 
     /** Reads a file in any encoding that {@link TextFile} knows. */
