@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.options.GroupFileOptions;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -161,6 +163,20 @@ class SourceFilesTest {
 
         assertThat(ran.err()).contains("StackOverflowError").doesNotContain("\tat ");
         assertExit(3, ran);
+    }
+
+    @Test
+    void the_caches_copy_of_a_source_is_not_taken_for_the_users() throws IOException {
+        write("own/Still.java", text("Still", "1"));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        Console console = new Console(
+                folder, folder.resolve("cache"), both, both, false, false, false, System::nanoTime, new Folders());
+
+        assertThat(Shell.run(console, "show", "own/Still.java")).isZero();
+        Shell.run(console, "show", "Still");
+
+        assertThat(printed.toString(StandardCharsets.UTF_8)).endsWith("name its source instead: own/Still.java\n");
     }
 
     @Test

@@ -90,7 +90,7 @@ public final class StaleClassCheck {
                 ? Stream.of(console.directory().resolve(file))
                         .filter(Files::isRegularFile)
                         .toList()
-                : tree().named(file);
+                : filesNamed(file);
         for (Path source : candidates) {
             String declared = SourceFile.read(source).className();
             if ((name.contains(".") && !name.equals(declared)) || isCompiled(source, declared)) {
@@ -145,7 +145,7 @@ public final class StaleClassCheck {
                 .filter(fits)
                 .findFirst()
                 .map(source -> List.of(source))
-                .orElseGet(() -> tree().named(name).stream().filter(fits).toList());
+                .orElseGet(() -> filesNamed(name).stream().filter(fits).toList());
     }
 
     private void compare(Path source, Class<?> type, Path place) {
@@ -180,6 +180,13 @@ public final class StaleClassCheck {
         String root = shown(outdated.root());
         return "run " + new ProjectBuild(outdated).advice() + (root.equals(".") ? "" : " in '" + root + "'")
                 + ", or name the algorithm's source file";
+    }
+
+    /** The cache has copies of sources, and may lie below the working directory. */
+    private List<Path> filesNamed(String name) {
+        return tree().named(name).stream()
+                .filter(file -> !file.startsWith(console.caches()))
+                .toList();
     }
 
     private FileTree tree() {
