@@ -7,11 +7,13 @@ import dev.earshot.cli.sources.StaleClassCheck;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.ProtocolScanner.Found;
 import dev.earshot.specs.lockstep.CodeIdentity;
+import dev.earshot.specs.lockstep.PrintedLines;
 import dev.earshot.verifier.report.launch.ShellWords;
 import java.io.File;
 import java.io.UncheckedIOException;
@@ -196,7 +198,11 @@ public final class ClassPath {
      */
     public Optional<Class<?>> find(String name) {
         try {
-            checkAge(Class.forName(name, false, loader));
+            Class<?> uninitialised = Class.forName(name, false, loader);
+            checkAge(uninitialised);
+            if (RoundProcess.class.isAssignableFrom(uninitialised)) {
+                PrintedLines.silenceSearches(uninitialised);
+            }
             return Optional.of(ofCatalogueIfSame(Class.forName(name, true, loader)));
         } catch (ClassNotFoundException e) {
             return Optional.empty();

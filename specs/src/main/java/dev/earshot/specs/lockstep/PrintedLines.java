@@ -45,7 +45,7 @@ public final class PrintedLines {
     }
 
     /** Keeps the prints of this class of processes out of searches, if it has any. */
-    static void silenceSearches(Class<?> process) {
+    public static void silenceSearches(Class<?> process) {
         if (MAY_PRINT.get(process)) {
             ProtocolOutput.install(CodeIdentity.classes(process));
         }

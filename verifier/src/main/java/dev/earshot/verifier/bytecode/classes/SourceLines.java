@@ -55,7 +55,8 @@ public final class SourceLines {
         if (location != null && location.getProtocol().equals("file")) {
             try {
                 Path classes = Path.of(location.toURI());
-                candidates.add(classes);
+                // a source that the command has compiled lies beside its classes
+                candidates.add(0, classes);
                 CUSTOMARY.forEach(root -> candidates.add(classes.resolve(root).normalize()));
             } catch (URISyntaxException | IllegalArgumentException e) {
                 return candidates;
