@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Proves every algorithm of a module, so that one without a test of its own cannot pass unnoticed. Immutable.
@@ -78,7 +79,7 @@ public final class Algorithms {
         return with(type, () -> {
             Verification verification = Earshot.verify(type);
             return all.stream()
-                    .map(it -> DynamicTest.dynamicTest(
+                    .map(it -> test(
                             type.getSimpleName() + "." + it.claim() + ": " + it,
                             () -> verification.assertExpected(it)));
         });
@@ -112,8 +113,8 @@ public final class Algorithms {
                 return named.getOrDefault(it.name(), () -> tests(it)).call();
             } catch (Exception | AssertionError | LinkageError e) {
                 // the other algorithms are still verified
-                return Stream.of(DynamicTest.dynamicTest(
-                        it.name(), () -> Assertions.fail(it.name() + " is not verified: " + e.getMessage(), e)));
+                return Stream.of(
+                        test(it.name(), () -> Assertions.fail(it.name() + " is not verified: " + e.getMessage(), e)));
             }
         });
     }
@@ -139,7 +140,7 @@ public final class Algorithms {
         }
         return unproved.isEmpty()
                 ? Stream.empty()
-                : Stream.of(DynamicTest.dynamicTest(
+                : Stream.of(test(
                         type.getSimpleName() + ": a proof covers each public constructor",
                         () -> Assertions.fail(String.join("\n", unproved))));
     }
@@ -161,8 +162,12 @@ public final class Algorithms {
                 });
     }
 
+    private static DynamicTest test(String name, Executable check) {
+        return DynamicTest.dynamicTest(name, Surefire.source(name, null), check);
+    }
+
     private static Stream<DynamicTest> skipped(String name, String reason) {
-        return Stream.of(DynamicTest.dynamicTest(name, () -> {
+        return Stream.of(test(name, () -> {
             String message = name + " is not verified: " + reason;
             // Surefire counts skipped tests, and prints no reason
             System.err.println("skipped: " + message);

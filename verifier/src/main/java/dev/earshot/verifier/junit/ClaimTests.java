@@ -44,7 +44,7 @@ final class ClaimTests {
 
     /** A test with the protocol in its name: Surefire takes tests of the same class and name for repetitions. */
     static DynamicTest test(String name, Place place, Runnable check) {
-        return DynamicTest.dynamicTest(name, SourceLine.of(place), () -> {
+        return DynamicTest.dynamicTest(name, Surefire.source(name, SourceLine.of(place)), () -> {
             try {
                 check.run();
             } catch (AssertionError | TestAbortedException e) {

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Failures {
-    /** Surefire and Failsafe set this in the JVM of the tests. */
-    private static final String SUREFIRE = "surefire.test.class.path";
-
     private Failures() {}
 
     static AssertionError of(String message) {
@@ -21,7 +18,7 @@ final class Failures {
     }
 
     static AssertionError of(String message, @Nullable Throwable cause) {
-        return of(message, cause, System.getProperty(SUREFIRE) != null);
+        return of(message, cause, Surefire.isRunning());
     }
 
     static AssertionError of(String message, @Nullable Throwable cause, boolean isSummarised) {
