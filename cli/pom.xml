@@ -96,8 +96,6 @@
             </manifest>
             <manifestEntries>
               <Automatic-Module-Name>dev.earshot.cli</Automatic-Module-Name>
-              <!-- comes before the libraries, and is written at the first start: see UncompressedZ3Jar -->
-              <Class-Path>cds/z3-${z3.version}.jar</Class-Path>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

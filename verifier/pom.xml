@@ -20,6 +20,7 @@
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId></dependency>
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></dependency>
+    <dependency><groupId>tools.aqua</groupId><artifactId>turnkey-support</artifactId></dependency>
     <!-- Jackson comes with specs and this pom: named here, it would override the version of an application -->
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-databind</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <!-- for users' tests, who bring it along -->

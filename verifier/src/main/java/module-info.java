@@ -13,6 +13,7 @@ open module dev.earshot.verifier {
     requires java.management;
     requires org.objectweb.asm;
     requires org.objectweb.asm.tree;
+    requires tools.aqua.turnkey.support;
     requires tools.aqua.turnkey.z3;
     requires static org.jspecify;
     requires static org.junit.jupiter.api;

@@ -29,7 +29,6 @@ final class Rehearsal {
 
     /** Runs them in this process; see JEP 310. */
     public static void main(String[] args) throws IOException {
-        unpackSolver();
         Path scratch = Files.createTempDirectory("earshot-rehearsal");
         try {
             rehearse(scratch);
@@ -89,17 +88,6 @@ final class Rehearsal {
             ItfWriter.write(protocol, early.run());
             new TerminalReport(ReportStyle.SHORT, Replays.none()).of(early);
             verifier.cancel();
-        }
-    }
-
-    private static void unpackSolver() {
-        try {
-            UncompressedZ3Jar.write(
-                    Path.of(System.getProperty("java.class.path")),
-                    UncompressedZ3Jar.folder(System.getProperty("os.name"), System.getProperty("os.arch")));
-        } catch (IOException e) {
-            // a read-only installation does without
-            return;
         }
     }
 }

@@ -45,8 +45,9 @@ class PlatformTest {
                 .isEqualTo("error: the solver, Z3 4.14.1, cannot be loaded on " + System.getProperty("os.name")
                         + " riscv64: Unsupported CPU architecture: riscv64;"
                         + " proving needs Linux on amd64 or aarch64 with glibc 2.34 and libstdc++ with"
-                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS on amd64 or aarch64, or Windows on"
-                        + " amd64 or x86; exploring, sampling and running need only Java\n");
+                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS 13 or newer on amd64 or aarch64, or"
+                        + " Windows on amd64 or x86 with MSVCP140.dll of the Visual C++ Redistributable;"
+                        + " exploring, sampling and running need only Java\n");
         assertThat(process.waitFor()).isEqualTo(3);
     }
 

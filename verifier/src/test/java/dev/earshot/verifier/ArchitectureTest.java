@@ -125,6 +125,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.reduction.kernel",
                     "dev.earshot.verifier.formula..",
                     "com.microsoft.z3..",
+                    "tools.aqua.turnkey.support",
                     "dev.earshot.specs.api",
                     "java..",
                     "org.jspecify..");

@@ -91,9 +91,7 @@ class ArchiveTest {
                 Stream<Path> jars = Files.list(lib.resolve("lib"))) {
             List<String> named = List.of(
                     jar.getManifest().getMainAttributes().getValue("Class-Path").split(" "));
-            assertThat(named.get(0)).as("what the first start writes").matches("cds/z3-[0-9.]+jar");
-            assertThat(jars.map(file -> lib.relativize(file).toString()))
-                    .containsExactlyInAnyOrderElementsOf(named.subList(1, named.size()));
+            assertThat(jars.map(file -> lib.relativize(file).toString())).containsExactlyInAnyOrderElementsOf(named);
         }
     }
 
@@ -142,7 +140,8 @@ class ArchiveTest {
     @Test
     void it_proves() throws Exception {
         assertThat(succeed(work, "earshot verify TwoPhaseCommit")).contains("RESULT proved=9 refuted=0 unknown=0");
-        assertThat(home.resolve(".cache/earshot")).isNotEmptyDirectory();
+        assertThat(home.resolve(".cache/earshot/results")).isNotEmptyDirectory();
+        assertThat(home.resolve(".cache/earshot")).isDirectoryRecursivelyContaining("glob:**/libz3java.*");
     }
 
     @Tag("medium")

@@ -24,8 +24,9 @@ public final class UnsupportedPlatformException extends RuntimeException {
                         + System.getProperty("os.arch") + (isMusl(Path.of("/lib")) ? " with musl" : "") + ": "
                         + root.getMessage()
                         + "; proving needs Linux on amd64 or aarch64 with glibc 2.34 and libstdc++ with"
-                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS on amd64 or aarch64, or Windows on"
-                        + " amd64 or x86; exploring, sampling and running need only Java",
+                        + " GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer, macOS 13 or newer on amd64 or aarch64, or"
+                        + " Windows on amd64 or x86 with MSVCP140.dll of the Visual C++ Redistributable;"
+                        + " exploring, sampling and running need only Java",
                 cause);
     }
 

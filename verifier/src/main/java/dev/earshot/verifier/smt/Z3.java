@@ -81,6 +81,7 @@ final class Z3 {
 
     private static String loaded() {
         try {
+            Z3Loader.install();
             return Version.getFullVersion();
         } catch (LinkageError | UnsupportedOperationException e) {
             throw UnsupportedPlatformException.of(e);
