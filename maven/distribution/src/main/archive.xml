@@ -9,6 +9,7 @@
   <files>
     <file><source>../../earshot</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
     <file><source>src/main/bin/earshot.cmd</source><outputDirectory>bin</outputDirectory><lineEnding>dos</lineEnding></file>
+    <file><source>../../cli/src/main/resources/dev/earshot/cli/launcher/options.cmd</source><outputDirectory>lib/earshot/launcher</outputDirectory><lineEnding>dos</lineEnding></file>
     <file><source>../../cli/target/earshot-cli.jar</source><outputDirectory>lib/earshot</outputDirectory></file>
     <file><source>../../LICENSE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
     <file><source>../../NOTICE</source><outputDirectory>lib/earshot/licenses</outputDirectory></file>
@@ -19,7 +20,7 @@
     <fileSet>
       <directory>../../cli/src/main/resources/dev/earshot/cli/launcher</directory>
       <outputDirectory>lib/earshot/launcher</outputDirectory>
-      <excludes><exclude>build.sh</exclude></excludes>
+      <excludes><exclude>build.sh</exclude><exclude>options.cmd</exclude></excludes>
       <lineEnding>unix</lineEnding>
     </fileSet>
     <fileSet><directory>src/main/licenses</directory><outputDirectory>lib/earshot/licenses</outputDirectory></fileSet>

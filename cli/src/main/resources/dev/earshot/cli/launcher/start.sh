@@ -15,7 +15,7 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     ;;
 esac
 
-# Sets options to the names of the argument files for the command line "$@". earshot.cmd chooses among the same files.
+# Sets options to the names of the argument files for the command line "$@". options.cmd chooses among the same files.
 choose_options() {
   command=${1:-} subcommand=${2:-}
   collector=collector young=young-generation compiler=quick-compiler inlining=inlining pages=huge

@@ -94,7 +94,7 @@ class ProjectScriptTest {
     @Test
     void projects_and_windows_have_every_argument_file_and_windows_the_same_lists_of_commands() throws IOException {
         Path shared = Path.of("src/main/resources/dev/earshot/cli/launcher");
-        String windows = Files.readString(Path.of("../maven/distribution/src/main/bin/earshot.cmd"));
+        String windows = Files.readString(Path.of("src/main/resources/dev/earshot/cli/launcher/options.cmd"));
 
         assertThat(shared.toFile().list((parent, name) -> name.endsWith(".args")))
                 .isNotEmpty()
