@@ -200,6 +200,59 @@ class LauncherTest {
         assertThat(builds()).isEqualTo(1);
     }
 
+    /** An environment in which a command of the system does something else. */
+    private Map<String, String> replacing(String command, String body) throws IOException {
+        script(folder.resolve("bin/" + command), body);
+        return Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+    }
+
+    @Test
+    void a_system_without_links_builds() throws Exception {
+        assertThat(launch(replacing("ln", "exit 1"), "list").text()).endsWith(ran("list"));
+    }
+
+    @Tag("medium")
+    @Test
+    void the_wait_for_a_process_that_keeps_the_lock_ends() throws Exception {
+        Path lock = clone.resolve("cli/target/earshot.lock");
+        long holder = ProcessHandle.current().pid();
+        write(lock, holder + "\n");
+
+        assertThat(launch(replacing("sleep", ""), "list"))
+                .isEqualTo(new Launched(
+                        3,
+                        "earshot: waiting for the build of process " + holder + "\nerror: process " + holder
+                                + " has held '" + lock
+                                + "' for 15 minutes; if it is not building Earshot, remove that file\n"));
+        assertThat(lock).exists();
+    }
+
+    @Test
+    void a_lock_that_cannot_be_made_is_an_error() throws Exception {
+        Path lock = Files.createDirectories(clone.resolve("cli/target/earshot.lock"));
+
+        Launched launched = launch(replacing("sleep", ""), "list");
+
+        assertThat(launched.text())
+                .startsWith("error: the lock '" + lock + "' cannot be made (")
+                .endsWith("); remove it if it is there\n");
+        assertThat(launched.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void a_clone_that_converts_line_ends_starts() throws Exception {
+        Files.copy(Repository.root().resolve(".gitattributes"), clone.resolve(".gitattributes"));
+
+        Launched launched = shell("cd 'a clone' && git init -q && git add ."
+                + " && git -c core.autocrlf=true checkout-index -a --prefix=../converted/"
+                + " && MVN=../mvn ../converted/earshot list");
+
+        assertThat(launched.text()).endsWith("/converted/cli/target/earshot-cli.jar list\n");
+        assertThat(folder.resolve("converted/" + LAUNCHER + "/options.cmd"))
+                .content()
+                .contains("\r\n");
+    }
+
     @Test
     void a_link_to_the_script_finds_the_clone() throws Exception {
         Files.createSymbolicLink(folder.resolve("link"), Path.of("a clone/earshot"));

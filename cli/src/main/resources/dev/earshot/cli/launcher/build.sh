@@ -72,23 +72,33 @@ build_progress() {
   [ -z "$clear" ] || printf '%s' "$clear"
 }
 
-# One build at a time. The lock is a link that names the process that holds it: made with its content in one step, so
-# that a lock whose holder was killed is noticed.
+# The lock is a file that names the process that holds it, so that one whose holder was killed is noticed. It is no
+# link, as it was up to 0.7.0, since some file systems have none. Every turn of the loop counts towards a limit.
+take_lock() {
+  waited=0 unexplained=0
+  until said=$( (set -C && [ ! -L "$lock" ] && echo "$$" >"$lock") 2>&1); do
+    holder=$(readlink "$lock" 2>/dev/null || cat "$lock" 2>/dev/null || :)
+    if [ -n "$holder" ] && kill -0 "$holder" 2>/dev/null; then
+      [ "$waited" -gt 0 ] || printf 'earshot: waiting for the build of process %s\n' "$holder" >&2
+      [ "$waited" -lt 900 ] \
+        || fail "process $holder has held '$lock' for 15 minutes; if it is not building Earshot, remove that file"
+      waited=$((waited + 2))
+      sleep 2
+    else
+      [ "$unexplained" -lt 5 ] || fail "the lock '$lock' cannot be made${said:+ ($said)}; remove it if it is there"
+      unexplained=$((unexplained + 1))
+      # a holder may not have written its number yet
+      if [ -n "$holder" ]; then rm -f "$lock" 2>/dev/null || :; else sleep 1; fi
+    fi
+  done
+}
+
+# One build at a time.
 locked_build() {
   { mkdir -p "$target" && [ -w "$target" ]; } 2>/dev/null \
     || fail "'$target' cannot be written to, and Earshot has to be built there; use a clone of your own, or an installation"
   lock=$target/earshot.lock
-  waiting=
-  until ln -s "$$" "$lock" 2>/dev/null; do
-    holder=$(readlink "$lock" || true)
-    if [ -n "$holder" ] && ! kill -0 "$holder" 2>/dev/null; then
-      rm -f "$lock"
-      continue
-    fi
-    [ -n "$waiting" ] || printf 'earshot: waiting for the build of process %s\n' "$holder" >&2
-    waiting=yes
-    sleep 1
-  done
+  take_lock
   trap 'rm -f "$lock"' EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM
