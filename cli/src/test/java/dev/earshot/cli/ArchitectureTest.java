@@ -65,6 +65,9 @@ class ArchitectureTest {
                     "com.fasterxml.jackson.core..",
                     "com.sun.net.httpserver..",
                     "javax.net.ssl..",
+                    "javax.xml..",
+                    "org.w3c.dom",
+                    "org.xml.sax..",
                     "jdk.net",
                     "io.netty..");
 

@@ -46,7 +46,7 @@ class NewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--name=Ballot, 24", "--from=EIGByz, 24", "--gradle, 26"})
+    @CsvSource({"--name=Ballot, 26", "--from=EIGByz, 26", "--gradle, 29"})
     void no_template_leaves_a_gap(String option, int count) throws IOException {
         Ran.in(folder, "new", "vote", option);
 

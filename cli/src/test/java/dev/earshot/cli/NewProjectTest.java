@@ -245,7 +245,7 @@ class NewProjectTest {
 
         assertThat(upgraded.out()).isEqualTo("""
                 PUT Earshot %s into ., which had 0.1.0-SNAPSHOT
-                  written    .earshot, earshot; commit them
+                  written    .earshot, earshot, earshot.cmd; commit them
                   edited     pom.xml
                 """.formatted(VERSION));
         assertThat(pom).content(StandardCharsets.ISO_8859_1).isEqualTo(mine);
@@ -273,11 +273,12 @@ class NewProjectTest {
 
         assertThat(added.out())
                 .contains("  edited     .gitattributes\n")
-                .contains("\nAdd to the build script:\n\n  repositories {\n")
+                .contains("\nAdd to the end of build.gradle:\n\n  allprojects {\n      repositories {\n")
                 .contains("\nAdd to gradle.properties:\n\n  earshotVersion=" + VERSION + "\n")
-                .contains("\nAdd to the build script:\n\n  dependencies {\n");
+                .contains("\nAdd to the end of build.gradle:\n\n  apply(from: \"$rootDir/.earshot/verify.gradle\")\n");
         assertThat(folder.resolve("build.gradle")).hasContent("plugins { id 'java' }");
-        assertThat(folder.resolve(".gitattributes")).hasContent("*.png binary\n/earshot text eol=lf\n");
+        assertThat(folder.resolve(".gitattributes"))
+                .hasContent("*.png binary\n/earshot text eol=lf\n/earshot.cmd text eol=crlf\n");
     }
 
     @Test

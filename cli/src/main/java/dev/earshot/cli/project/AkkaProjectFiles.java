@@ -61,6 +61,7 @@ final class AkkaProjectFiles {
         for (String resource : List.of("application.conf", "logback.xml")) {
             files.put("src/main/resources/" + resource, ProjectTemplates.text("akka/" + resource));
         }
+        files.put("cluster.cmd", ProjectTemplates.batch("akka/cluster.cmd", Map.of("package", names.packageName())));
         files.merge(".gitignore", "/journal/\n", String::concat);
         files.merge("README.md", ProjectTemplates.text("akka/README.md"), String::concat);
     }

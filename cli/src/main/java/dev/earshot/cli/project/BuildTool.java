@@ -94,6 +94,7 @@ enum BuildTool {
                 "repositories", repositories(),
                 "dependencies", dependencies(starter.usesCatalogue(), withAkka),
                 "compiler", String.join(this == MAVEN ? " " : "\", \"", LauncherFiles.compilerOptions()),
+                "logging", ProjectTemplates.text("gradle/logging.kts"),
                 "steps", ProjectTemplates.text(templates + "steps.yml"));
         Map<String, String> files = new LinkedHashMap<>();
         files.put(".gitignore", ProjectTemplates.text(templates + "gitignore"));
@@ -109,14 +110,49 @@ enum BuildTool {
         return files;
     }
 
-    /** The files of the small build that resolves the script's class path. */
+    /** The project's script for cmd.exe. */
+    String windowsScript() {
+        String version = ProjectTemplates.version();
+        return ProjectTemplates.batch(
+                "earshot.cmd",
+                switch (this) {
+                    case MAVEN ->
+                        Map.of(
+                                "version",
+                                version,
+                                "tool",
+                                "mvn",
+                                "wrapper",
+                                "mvnw.cmd",
+                                "copy",
+                                "-B -q -f .earshot\\pom.xml dependency:copy-dependencies");
+                    case GRADLE ->
+                        Map.of(
+                                "version",
+                                version,
+                                "tool",
+                                "gradle",
+                                "wrapper",
+                                "gradlew.bat",
+                                "copy",
+                                "-q -p .earshot libraries");
+                });
+    }
+
+    /** The build files in {@code .earshot}: those that resolve the scripts' class path, and Gradle's task. */
     Map<String, String> launcherBuild() {
         String build =
                 ProjectTemplates.filled(templates + "launcher" + suffix, Map.of("version", ProjectTemplates.version()));
         return switch (this) {
             case MAVEN -> Map.of("pom.xml", build);
             case GRADLE ->
-                Map.of("build.gradle.kts", build, "settings.gradle.kts", "rootProject.name = \"launcher\"\n");
+                Map.of(
+                        "build.gradle.kts",
+                        build,
+                        "settings.gradle.kts",
+                        "rootProject.name = \"launcher\"\n",
+                        "verify.gradle",
+                        ProjectTemplates.filled("gradle/verify.gradle", Map.of("version", ProjectTemplates.version())));
         };
     }
 

@@ -30,6 +30,7 @@ final class LauncherFiles {
         Map<String, String> files = new LinkedHashMap<>();
         SHARED.forEach(name -> files.put("launcher/" + name, ProjectTemplates.text(FOLDER + name)));
         files.put("launcher/build.sh", tool.buildScript());
+        files.put("launcher/options.cmd", ProjectTemplates.batch(FOLDER + "options.cmd", Map.of()));
         return files;
     }
 

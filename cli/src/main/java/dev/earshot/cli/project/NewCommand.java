@@ -11,6 +11,7 @@ import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.verifier.report.launch.LauncherScript;
 import dev.earshot.verifier.report.launch.ShellWords;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,8 +101,12 @@ public final class NewCommand implements Command {
         }
         project.create(tool, starter, akka, artifacts);
         AlgorithmClassName names = starter.names();
+        String here = "." + File.separator;
         List<String> next = Stream.of(
-                        enter(project, console), tool.command, "./earshot " + starter.check(), akka ? "./cluster" : "")
+                        enter(project, console),
+                        tool.command,
+                        here + "earshot " + starter.check(),
+                        akka ? here + "cluster" : "")
                 .filter(command -> !command.isEmpty())
                 .toList();
         return "MADE " + folder + "\n"
@@ -160,23 +165,10 @@ public final class NewCommand implements Command {
         ProjectFolder.Upgrade done = project.upgrade(tool, BundledArtifacts.find(console));
         StringBuilder text = new StringBuilder("PUT Earshot " + ProjectTemplates.version() + " into " + folder
                 + done.former().map(version -> ", which had " + version).orElse("") + "\n"
-                + "  written    .earshot, earshot; commit them\n");
+                + "  written    " + String.join(", ", done.written()) + "; commit them\n");
         if (!done.edited().isEmpty()) {
             text.append("  edited     " + String.join(", ", done.edited()) + "\n");
         }
-        String buildFile = tool == BuildTool.MAVEN ? "pom.xml" : "the build script";
-        if (!done.hasRepository()) {
-            text.append(advice(buildFile, tool.repositories()));
-        }
-        if (done.former().isEmpty()) {
-            text.append(advice(
-                            tool == BuildTool.MAVEN ? "<properties> in pom.xml" : tool.versionFile, tool.versionLine()))
-                    .append(advice(buildFile, tool.dependencies(false, false)));
-        }
-        return text + UpgradeAdvice.of(project.root());
-    }
-
-    private static String advice(String place, String lines) {
-        return "\nAdd to " + place + ":\n\n" + ProjectTemplates.indented(lines, 2);
+        return text + done.advice();
     }
 }

@@ -26,8 +26,9 @@ record ProjectFolder(Path root, Path shown) {
     private static final String HOME = ".earshot";
     private static final String REPOSITORY = HOME + "/repository";
     private static final String SCRIPT = "earshot";
-    private static final String SCRIPT_MARK = "# Written by earshot new;";
-    private static final int LARGEST_FILE = 16 << 20;
+    private static final String WINDOWS_SCRIPT = "earshot.cmd";
+    private static final String SCRIPT_MARK = " Written by earshot new;";
+    static final int LARGEST_FILE = 16 << 20;
 
     /** Maven 3.9 reads this repository whatever mirrors its settings have, and does not cache its jars. */
     private static final String TAIL = "-Dmaven.repo.local.tail=";
@@ -37,8 +38,9 @@ record ProjectFolder(Path root, Path shown) {
      *
      * @param former the version that the build stated, if it stated one
      * @param edited the project's own files that were changed or made
+     * @param advice what the build lacks
      */
-    record Upgrade(Optional<String> former, List<String> edited, boolean hasRepository) {}
+    record Upgrade(Optional<String> former, List<String> written, List<String> edited, String advice) {}
 
     /** Makes a project in a folder that {@link #requireEmpty} accepts. */
     void create(BuildTool tool, StarterAlgorithm starter, boolean withAkka, BundledArtifacts artifacts)
@@ -53,7 +55,7 @@ record ProjectFolder(Path root, Path shown) {
             files.writeScript("cluster", AkkaProjectFiles.script(starter.names()));
         }
         texts.forEach(files::write);
-        vendor(files, tool, artifacts);
+        vendor(files, tool, artifacts, withAkka ? List.of(SCRIPT, "cluster") : List.of(SCRIPT));
         files.commit();
     }
 
@@ -86,8 +88,7 @@ record ProjectFolder(Path root, Path shown) {
      * @throws InputException if a file that is not Earshot's is in the way
      */
     Upgrade upgrade(BuildTool tool, BundledArtifacts artifacts) throws IOException {
-        if (Files.exists(root.resolve(SCRIPT), LinkOption.NOFOLLOW_LINKS)
-                && !text(SCRIPT).contains(SCRIPT_MARK)) {
+        if (isForeign(SCRIPT)) {
             throw new InputException(shown.resolve(SCRIPT) + " is in the way of the script of that name; move it away,"
                     + " or remove it with git rm if it is Earshot as a submodule");
         }
@@ -97,7 +98,7 @@ record ProjectFolder(Path root, Path shown) {
                     + " is in the way: it has no repository of Earshot, and would be replaced; move it away");
         }
         FileTransaction files = new FileTransaction(root);
-        List<String> edited = vendor(files, tool, artifacts);
+        List<String> edited = vendor(files, tool, artifacts, List.of(SCRIPT));
         Matcher stated = tool.version.matcher(text(tool.versionFile));
         Optional<String> former = stated.find() ? Optional.of(stated.group(1)) : Optional.empty();
         String updated = stated.replaceAll(each -> Matcher.quoteReplacement(
@@ -106,16 +107,30 @@ record ProjectFolder(Path root, Path shown) {
             files.write(tool.versionFile, updated.getBytes(StandardCharsets.ISO_8859_1));
             edited.add(tool.versionFile);
         }
-        boolean hasRepository = false;
-        for (String file : tool.buildFiles()) {
-            hasRepository |= text(file).contains(REPOSITORY);
+        ProjectTexts texts = new ProjectTexts(root);
+        String advice = switch (tool) {
+            case MAVEN -> new MavenAdvice(texts, shown.resolve("pom.xml")).text();
+            case GRADLE -> GradleAdvice.of(texts);
+        };
+        if (tool == BuildTool.MAVEN && former.isEmpty()) {
+            // the plugin loads Z3 in Maven's own JVM
+            append(files, ".mvn/jvm.config", List.of("--enable-native-access=ALL-UNNAMED"), edited);
         }
+        List<String> written =
+                isForeign(WINDOWS_SCRIPT) ? List.of(HOME, SCRIPT) : List.of(HOME, SCRIPT, WINDOWS_SCRIPT);
         files.commit();
-        return new Upgrade(former, edited, hasRepository);
+        return new Upgrade(former, written, edited, advice);
+    }
+
+    /** Whether the project has a file of its own in the place of a script. */
+    private boolean isForeign(String script) throws IOException {
+        return Files.exists(root.resolve(script), LinkOption.NOFOLLOW_LINKS)
+                && !text(script).contains(SCRIPT_MARK);
     }
 
     /** Adds the repository and the script, and returns the other files that get a line for them. */
-    private List<String> vendor(FileTransaction files, BuildTool tool, BundledArtifacts artifacts) throws IOException {
+    private List<String> vendor(FileTransaction files, BuildTool tool, BundledArtifacts artifacts, List<String> scripts)
+            throws IOException {
         files.replace(HOME);
         artifacts.files().forEach((file, content) -> files.write(REPOSITORY + "/" + file, content));
         tool.launcherBuild().forEach((file, text) -> files.write(HOME + "/" + file, text));
@@ -123,25 +138,35 @@ record ProjectFolder(Path root, Path shown) {
         files.write(HOME + "/.gitattributes", ProjectTemplates.text("earshot.gitattributes"));
         LauncherFiles.of(tool).forEach((file, text) -> files.write(HOME + "/" + file, text));
         files.writeScript(SCRIPT, ProjectTemplates.text("earshot.sh"));
+        List<String> attributes = new ArrayList<>();
+        scripts.forEach(script -> attributes.add("/" + script + " text eol=lf"));
+        // a project may have written its own before Earshot had one
+        if (!isForeign(WINDOWS_SCRIPT)) {
+            files.write(WINDOWS_SCRIPT, tool.windowsScript());
+            scripts.forEach(script -> attributes.add("/" + script + ".cmd text eol=crlf"));
+        }
         List<String> edited = new ArrayList<>();
-        append(files, ".gitattributes", "/" + SCRIPT + " ", "text eol=lf", edited);
+        append(files, ".gitattributes", attributes, edited);
         if (tool == BuildTool.MAVEN) {
             // the folder .mvn also marks the root, by which the pom finds the repository from any module
-            append(files, ".mvn/maven.config", TAIL, "${session.rootDirectory}/" + REPOSITORY, edited);
+            append(files, ".mvn/maven.config", List.of(TAIL + "${session.rootDirectory}/" + REPOSITORY), edited);
         }
         return edited;
     }
 
-    /** Appends a line of a key and a value to a file that does not have the key. */
-    private void append(FileTransaction files, String file, String key, String value, List<String> edited)
+    /** Appends the lines whose keys the file lacks. A key ends with the first blank or equals sign. */
+    private void append(FileTransaction files, String file, List<String> lines, List<String> edited)
             throws IOException {
         if (Files.isDirectory(root.resolve(file))) {
             throw new InputException(shown.resolve(file) + " is a folder, but must be a file; move it away");
         }
         String old = text(file);
-        if (!old.contains(key)) {
+        List<String> missing = lines.stream()
+                .filter(line -> !old.contains(line.replaceFirst("([ =]).*", "$1")))
+                .toList();
+        if (!missing.isEmpty()) {
             String gap = old.isEmpty() || old.endsWith("\n") ? "" : "\n";
-            files.write(file, (old + gap + key + value + "\n").getBytes(StandardCharsets.ISO_8859_1));
+            files.write(file, (old + gap + String.join("\n", missing) + "\n").getBytes(StandardCharsets.ISO_8859_1));
             edited.add(file);
         }
     }

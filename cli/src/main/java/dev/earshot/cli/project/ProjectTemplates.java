@@ -34,6 +34,11 @@ final class ProjectTemplates {
         });
     }
 
+    /** The filled template with the line ends that cmd.exe needs to find its labels. */
+    static String batch(String template, Map<String, String> values) {
+        return filled(template, values).replace("\n", "\r\n");
+    }
+
     /** The lines moved to the right, each with its line end; empty lines stay empty. */
     static String indented(String lines, int columns) {
         return lines.indent(columns).replaceAll("(?m)^ +$", "");

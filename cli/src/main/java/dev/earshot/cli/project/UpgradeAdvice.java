@@ -1,24 +1,23 @@
 package dev.earshot.cli.project;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What a new project has and an existing one lacks. Its own files are not edited for this. */
 @NullMarked
 final class UpgradeAdvice {
-    private static final int MOST_BYTES = 1 << 20;
-
     private UpgradeAdvice() {}
 
-    static String of(Path root) {
-        String pom = start(root.resolve("pom.xml"));
+    /** Lines to paste, with their place. */
+    static String addition(String place, String lines) {
+        return "\nAdd to " + place + ":\n\n" + ProjectTemplates.indented(lines, 2);
+    }
+
+    /** For a project that proves in its tests. */
+    static String ofTests(ProjectTexts texts) throws IOException {
+        String pom = texts.of("pom.xml");
         StringBuilder text = new StringBuilder();
-        if (!hasInSource(root, "Algorithms.beside(")) {
+        if (!hasInSource(texts, "Algorithms.beside(")) {
             text.append("""
 
                     So that the build proves every algorithm, add this to a test, with one of yours in place of MyVote:
@@ -29,13 +28,18 @@ final class UpgradeAdvice {
                       }
                     """);
         }
-        if (!hasInSource(root, ".requireProvedConstructors()") && !pom.contains("requireProvedConstructors>")) {
+        if (!hasInSource(texts, ".requireProvedConstructors()") && !pom.contains("requireProvedConstructors>")) {
             text.append("""
 
                     A public constructor that no proof covers is a warning. So that it fails the build, call
                     .requireProvedConstructors() before .obligations() in the test of every algorithm.
                     """);
         }
+        return text.toString();
+    }
+
+    static String ofPom(String pom) {
+        StringBuilder text = new StringBuilder();
         if (pom.contains(">earshot-rounds-runtime<")) {
             text.append("""
 
@@ -49,24 +53,7 @@ final class UpgradeAdvice {
         return text.toString();
     }
 
-    private static boolean hasInSource(Path root, String code) {
-        try (Stream<Path> files = Files.walk(root.toRealPath())) {
-            return files.anyMatch(
-                    file -> file.toString().endsWith(".java") && start(file).contains(code));
-        } catch (IOException | UncheckedIOException e) {
-            return false;
-        }
-    }
-
-    /** Empty for what cannot be read: advice must not fail an upgrade that is done. */
-    private static String start(Path file) {
-        if (!Files.isRegularFile(file)) {
-            return "";
-        }
-        try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
-        }
+    private static boolean hasInSource(ProjectTexts texts, String code) throws IOException {
+        return texts.named(".*\\.java").anyMatch(source -> source.contains(code));
     }
 }

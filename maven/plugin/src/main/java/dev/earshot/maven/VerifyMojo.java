@@ -83,6 +83,9 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project.build.outputDirectory}", readonly = true, required = true)
     File classes;
 
+    /** Gradle has a folder of classes for each language. */
+    List<Path> furtherClasses = List.of();
+
     @Parameter(defaultValue = "${project.compileClasspathElements}", readonly = true, required = true)
     List<String> classPath;
 
@@ -103,7 +106,9 @@ public final class VerifyMojo extends AbstractMojo {
         List<String> places = classPath.stream()
                 .filter(place -> Files.isReadable(Path.of(place)))
                 .toList();
-        List<Found> found = ProtocolClasses.in(classes.toPath(), places);
+        List<Found> found = Stream.concat(Stream.of(classes.toPath()), furtherClasses.stream())
+                .flatMap(folder -> ProtocolClasses.in(folder, places).stream())
+                .toList();
         if (!(found.isEmpty() && protocols.isEmpty())
                 && model.getBuild() != null
                 && model.getBuild().getPlugins().stream().anyMatch(VerifyMojo::choosesJdk)) {

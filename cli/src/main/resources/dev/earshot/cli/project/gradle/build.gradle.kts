@@ -1,5 +1,3 @@
-import org.gradle.api.tasks.testing.logging.TestExceptionFormat
-
 plugins {
     java
 }
@@ -20,6 +18,5 @@ tasks.test {
     // Z3 is native code, and proofs take less CPU without the optimising compiler
     jvmArgs("--enable-native-access=ALL-UNNAMED", "@compiler@")
     systemProperty("earshot.cache", "build/earshot-cache")
-    // the message of a failure has the counterexample and the command that replays it
-    testLogging.exceptionFormat = TestExceptionFormat.FULL
+    @logging@
 }

@@ -24,3 +24,9 @@ tasks.register("classpath") {
         list.writeText(jars.asPath)
     }
 }
+
+// for earshot.cmd
+tasks.register<Sync>("libraries") {
+    from(configurations.runtimeClasspath)
+    into("target/lib-@version@")
+}

@@ -41,6 +41,9 @@
         <configuration>
           <outputFile>${project.build.directory}/classpath</outputFile>
           <outputEncoding>UTF-8</outputEncoding>
+          <!-- for earshot.cmd -->
+          <outputDirectory>${project.build.directory}/lib-@version@</outputDirectory>
+          <overWriteReleases>true</overWriteReleases>
         </configuration>
       </plugin>
     </plugins>
