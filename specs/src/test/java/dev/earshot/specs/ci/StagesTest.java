@@ -38,7 +38,16 @@ class StagesTest {
     private static final String HEAVY = "heavy --minutes 3 --limit 15";
     private static final String JDK = "mvn -B on a newer JDK";
     private static final List<String> ALL = List.of(
-            FORMAT, "lint-scripts", "previous-release", BUILD, "neighbours", "previous-release", SLOW, HEAVY, JDK);
+            FORMAT,
+            "lint-scripts",
+            "previous-release",
+            BUILD,
+            "neighbours",
+            "builds surefire_2_22 surefire_3_5",
+            "previous-release",
+            SLOW,
+            HEAVY,
+            JDK);
 
     private record Ran(int exit, String printed, List<String> calls) {}
 
@@ -55,7 +64,7 @@ class StagesTest {
         for (String tool : List.of("mvn", "cvc5", "chromedriver", "redis-server", "gradle")) {
             standIn(home.resolve("bin").resolve(tool));
         }
-        for (String script : List.of("lint-scripts", "previous-release", "neighbours", "heavy")) {
+        for (String script : List.of("lint-scripts", "previous-release", "neighbours", "builds", "heavy")) {
             standIn(clone.resolve(".ci").resolve(script));
         }
         Path jdk = home.resolve(".sdkman/candidates/java/99");
@@ -167,7 +176,8 @@ class StagesTest {
 
         assertThat(ran.calls()).containsExactly(PACKAGE, HEAVY, JDK);
         assertThat(ran.printed())
-                .endsWith(" s: passed; carried over from other commits: format previous build neighbours slow\n");
+                .endsWith(
+                        " s: passed; carried over from other commits: format previous build neighbours adoption slow\n");
         assertThat(ci("--resume").calls()).containsExactlyElementsOf(ALL.subList(0, ALL.indexOf(HEAVY)));
     }
 
@@ -202,14 +212,14 @@ class StagesTest {
 
         assertThat(help.printed()).startsWith("Usage: .ci/run ");
         assertThat(list.printed().lines().map(line -> line.split(" ")[0]))
-                .containsExactly("format", "previous", "build", "neighbours", "slow", "heavy", "jdk");
+                .containsExactly("format", "previous", "build", "neighbours", "adoption", "slow", "heavy", "jdk");
         assertThat(List.of(help, list))
                 .allMatch(ran -> ran.exit() == 0 && ran.calls().isEmpty());
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
                         "error: 'biuld' is neither an option nor a stage; the stages are format, previous, build,"
-                                + " neighbours, slow, heavy, jdk\n",
+                                + " neighbours, adoption, slow, heavy, jdk\n",
                         List.of()));
     }
 
