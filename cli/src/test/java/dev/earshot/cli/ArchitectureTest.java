@@ -59,15 +59,15 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
+                    "javax.xml..",
+                    "org.w3c.dom",
+                    "org.xml.sax..",
                     "org.jspecify..",
                     "dev.earshot..",
                     "picocli..",
                     "com.fasterxml.jackson.core..",
                     "com.sun.net.httpserver..",
                     "javax.net.ssl..",
-                    "javax.xml..",
-                    "org.w3c.dom",
-                    "org.xml.sax..",
                     "jdk.net",
                     "io.netty..");
 
