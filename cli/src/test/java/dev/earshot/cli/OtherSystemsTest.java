@@ -51,11 +51,6 @@ class OtherSystemsTest {
 
     @Test
     void a_maven_project_works_under_wine() throws Exception {
-        passes(".ci/windows maven");
-    }
-
-    @Test
-    void a_gradle_project_works_under_wine() throws Exception {
-        passes(".ci/windows gradle");
+        passes(".ci/windows project");
     }
 }
