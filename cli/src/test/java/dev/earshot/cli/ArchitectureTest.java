@@ -61,6 +61,9 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
+                    "javax.xml..",
+                    "org.w3c.dom",
+                    "org.xml.sax..",
                     "org.jspecify..",
                     "dev.earshot..",
                     "picocli..",
