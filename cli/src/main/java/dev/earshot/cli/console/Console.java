@@ -1,6 +1,7 @@
 package dev.earshot.cli.console;
 
 import dev.earshot.specs.diagram.RunTable;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -58,6 +59,11 @@ public record Console(
     public static Console ofProcess(Map<String, String> environment) {
         String noColour = environment.get("NO_COLOR");
         boolean dumb = "dumb".equals(environment.get("TERM"));
+        boolean onWindows = File.separatorChar == '\\';
+        // a batch file cannot tell a terminal, and the old console of Windows prints escape sequences as text
+        boolean terminal = Boolean.getBoolean("earshot.out.terminal") || (onWindows && hasTerminal());
+        boolean hasColours =
+                !onWindows || environment.containsKey("WT_SESSION") || environment.containsKey("TERM_PROGRAM");
         return new Console(
                 Path.of("").toAbsolutePath(),
                 caches(environment.get("XDG_CACHE_HOME"), environment.getOrDefault("HOME", "")),
@@ -65,10 +71,24 @@ public record Console(
                 utf8(FileDescriptor.err),
                 Boolean.getBoolean("earshot.err.terminal") && !dumb,
                 true,
-                Boolean.getBoolean("earshot.out.terminal") && !dumb && (noColour == null || noColour.isEmpty()),
-                Boolean.getBoolean("earshot.out.terminal") ? columns(environment) : 0,
+                terminal && hasColours && !dumb && (noColour == null || noColour.isEmpty()),
+                terminal ? columns(environment) : 0,
                 System::nanoTime,
                 new Folders());
+    }
+
+    /** Java 22 to 24 have a console for pipes too, and a method that tells them apart. */
+    @SuppressWarnings("SystemConsoleNull")
+    private static boolean hasTerminal() {
+        java.io.Console console = System.console();
+        if (console == null) {
+            return false;
+        }
+        try {
+            return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException e) {
+            return true;
+        }
     }
 
     private static int columns(Map<String, String> environment) {

@@ -164,15 +164,11 @@ enum BuildTool {
                     case MAVEN ->
                         Map.of(
                                 "tool", "mvn",
-                                "classes", "target/classes",
-                                "resolve", "-B -q -f .earshot/pom.xml dependency:build-classpath",
-                                "compile", "-B -q compile");
+                                "resolve", "-B -q -f .earshot/pom.xml dependency:build-classpath");
                     case GRADLE ->
                         Map.of(
                                 "tool", "gradle",
-                                "classes", "build/classes/java/main",
-                                "resolve", "-q -p .earshot classpath",
-                                "compile", "-q classes");
+                                "resolve", "-q -p .earshot classpath");
                 });
     }
 }
