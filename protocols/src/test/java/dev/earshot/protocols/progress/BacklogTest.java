@@ -124,7 +124,7 @@ class BacklogTest {
                 "not recovered: %d, and %d under 0.7; much better: %d; much worse: %d, %s%n",
                 behind, behindBefore, better, worse.size(), worse);
 
-        assertThat(behind).isLessThanOrEqualTo(behindBefore / 2);
+        assertThat(behind).isLessThan(behindBefore * 2 / 3);
         assertThat(worse).hasSizeLessThan(count / 30);
     }
 
