@@ -20,7 +20,7 @@ import java.util.Set;
 @AnalyzeClasses(packages = "dev.earshot.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String SHELL =
-            "Member|MemberBuilder|MemberThread|Node|Requests|StatusRequests|Subscribers|Telemetry";
+            "Member|MemberBuilder|MemberThread|Node|Requests|StatusRequests|Subscribers|Telemetry|Unanswered";
     private static final String SOCKETS = "ClientPort|Connection|Daemons|Endpoint";
 
     @ArchTest

@@ -209,7 +209,11 @@ final class Host implements NodePorts {
     }
 
     private void replied(Request request, Reply reply) {
-        if (reply.kind() == Reply.Kind.BUSY) {
+        if (reply.isUnanswered()) {
+            if (!machine.isBarred(reply.group(), reply.instance())) {
+                world.safety.fail(Check.REPLIES, "p" + index + " is not barred, and replies " + reply);
+            }
+        } else if (reply.kind() == Reply.Kind.BUSY) {
             world.safety.busy(index, machine.status());
         }
         request.asker().accept(reply);

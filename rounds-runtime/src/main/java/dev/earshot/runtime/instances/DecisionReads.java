@@ -3,20 +3,35 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.instances.InstanceLookups.Findings;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Reads the result of an instance without taking part in it. A member that has none asks its peers, if results are
- * told. So a result that one member has reported is read at any other that reaches it.
+ * told. Silence is no answer: a read finds no decision only if all members have said that they have none, or so many
+ * have not started the instance that the others cannot have decided it.
  */
 public final class DecisionReads {
+    private final int n;
     private final boolean tells;
+    private final BooleanSupplier needsMajority;
     private final InstanceLookups lookups;
     private final GroupHistories histories;
     private final PeerPort port;
 
-    /** @param tells whether the result of one process stands for all */
-    public DecisionReads(boolean tells, InstanceLookups lookups, GroupHistories histories, PeerPort port) {
+    /**
+     * @param tells whether the result of one process stands for all
+     * @param needsMajority false if fewer than half of the members may decide an instance
+     */
+    public DecisionReads(
+            int n,
+            boolean tells,
+            BooleanSupplier needsMajority,
+            InstanceLookups lookups,
+            GroupHistories histories,
+            PeerPort port) {
+        this.n = n;
+        this.needsMajority = needsMajority;
         this.tells = tells;
         this.lookups = lookups;
         this.histories = histories;
@@ -26,15 +41,15 @@ public final class DecisionReads {
     /**
      * Reads an instance. If it has never started here, a peer's result is also learned.
      *
-     * @param reader gets one state, at once or in a later turn: a result that is durable at some member; else that the
-     *     instance is gone, if it is at any member; else the state here
+     * @param reader gets one state, at once or in a later turn: a result that is durable at some member; else that too
+     *     few have answered; else that the instance is gone, if it is at any member; else the state here
      */
     public void read(InstanceId name, long now, Consumer<InstanceState> reader) {
         InstanceState own = lookups.stateOf(name);
         if (own.kind() == Kind.DECIDED || !tells) {
             reader.accept(own);
         } else {
-            lookups.ask(name, now, found -> reader.accept(conclude(name, found)));
+            lookups.ask(name, now, found -> suffice(name, found), found -> reader.accept(conclude(name, found)));
         }
     }
 
@@ -52,6 +67,19 @@ public final class DecisionReads {
                 return answer.getValue();
             }
         }
+        if (!suffice(name, found)) {
+            return InstanceState.of(Kind.UNANSWERED);
+        }
         return found.count(Kind.GONE) > 0 ? InstanceState.of(Kind.GONE) : own;
+    }
+
+    /** Whether findings without a result settle the read. */
+    private boolean suffice(InstanceId name, Findings found) {
+        Kind own = lookups.stateOf(name).kind();
+        if (own == Kind.GONE || found.count(Kind.GONE) > 0) {
+            return lookups.owingAnswers(found).isEmpty();
+        }
+        int unused = found.count(Kind.UNUSED) + (own == Kind.UNUSED ? 1 : 0);
+        return found.byPeer().size() == n - 1 || (2 * unused > n && needsMajority.getAsBoolean());
     }
 }

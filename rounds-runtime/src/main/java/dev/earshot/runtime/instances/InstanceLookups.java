@@ -13,10 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Asks the peers what they have of single instances, and answers their questions. A lookup ends with the first result,
- * when all peers in reach have answered, or after two seconds. It starts no instance, here or there.
+ * when no further answer is needed, or after two seconds. It starts no instance, here or there.
  */
 public final class InstanceLookups {
     private static final long REPEAT_NANOS = 250_000_000;
@@ -30,7 +31,12 @@ public final class InstanceLookups {
         }
     }
 
-    private record Lookup(LookupMessage.Question question, long since, Findings found, Consumer<Findings> then) {}
+    private record Lookup(
+            LookupMessage.Question question,
+            long since,
+            Findings found,
+            Predicate<Findings> suffice,
+            Consumer<Findings> then) {}
 
     private final PidSet peers;
     private final boolean tells;
@@ -79,19 +85,28 @@ public final class InstanceLookups {
         return InstanceState.of(machine.hasUsed(name.instance()) ? Kind.GONE : Kind.UNUSED);
     }
 
-    /** @param then gets the findings once, at once or in a later turn */
-    void ask(InstanceId name, long now, Consumer<Findings> then) {
+    /**
+     * @param suffice whether the findings make the answers of suspected peers unnecessary
+     * @param then gets the findings once, at once or in a later turn
+     */
+    void ask(InstanceId name, long now, Predicate<Findings> suffice, Consumer<Findings> then) {
         var question = new LookupMessage.Question(nextTicket++, name.group(), name.instance());
-        Lookup lookup = new Lookup(question, now, new Findings(new TreeMap<>()), then);
+        Lookup lookup = new Lookup(question, now, new Findings(new TreeMap<>()), suffice, then);
         open.put(question.ticket(), lookup);
         sendOrEnd(lookup, now);
     }
 
-    private List<Pid> awaited(Lookup lookup) {
+    /** The peers that have not answered, without those whose release knows no lookups. */
+    List<Pid> owingAnswers(Findings found) {
         return peers.stream()
-                .filter(it ->
-                        !suspected.contains(it) && !lookup.found().byPeer().containsKey(it.index()))
+                .filter(it -> !found.byPeer().containsKey(it.index()))
                 .filter(it -> !port.isBefore(LookupMessage.SINCE, it.index()))
+                .toList();
+    }
+
+    private List<Pid> awaited(Lookup lookup) {
+        return owingAnswers(lookup.found()).stream()
+                .filter(it -> !suspected.contains(it) || !lookup.suffice().test(lookup.found()))
                 .toList();
     }
 
@@ -135,7 +150,7 @@ public final class InstanceLookups {
         }
     }
 
-    /** Lookups do not wait for these processes. */
+    /** Lookups wait for these processes only if the other answers do not suffice. */
     public void suspect(PidSet silent) {
         suspected = silent;
     }

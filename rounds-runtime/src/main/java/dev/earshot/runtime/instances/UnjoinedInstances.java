@@ -54,7 +54,7 @@ public final class UnjoinedInstances {
         for (UndecidedInstance<?> it : undecided.values()) {
             if (now - it.lookedUp >= PATIENCE) {
                 it.lookedUp = now;
-                lookups.ask(it.name, now, found -> judge(it, found, now));
+                lookups.ask(it.name, now, any -> true, found -> judge(it, found, now));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.identity.MinorityRuns;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
@@ -26,6 +27,7 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
     final int version;
     private final Class<?> values;
     private @Nullable JournalCodecs codecs;
+    private @Nullable Boolean minorityMayDecide;
 
     /**
      * For this many groups of the same n members.
@@ -69,6 +71,14 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
             codecs = JournalCodecs.of(protocol, values);
         }
         return codecs;
+    }
+
+    /** Found out on demand, since only a read beside a silent peer needs it. */
+    boolean minorityMayDecide() {
+        if (minorityMayDecide == null) {
+            minorityMayDecide = MinorityRuns.mayDecide(protocol, n);
+        }
+        return minorityMayDecide;
     }
 
     /** The binary form of frames, requests and replies. */

@@ -131,7 +131,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             histories.learnMissed();
         }
         this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
-        this.reads = new DecisionReads(tells, lookups, histories, this);
+        this.reads = new DecisionReads(
+                context.n(), tells, () -> needsMajority && !blueprint.minorityMayDecide(), lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
@@ -286,21 +287,25 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** Answers a proposal in an instance that cannot start. If that is barred, a peer may have the result. */
     private void answerUsed(InstanceId name, Consumer<Reply> asker) {
         // the peers may have decided it even after this member had counted it as lost
-        if (histories.of(name.group()).barred().contains(name.instance(), name.instance())
-                && lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
-            reads.read(name, now, state -> answerFromMemory(name, state.result(), asker));
+        if (!histories.of(name.group()).barred().contains(name.instance(), name.instance())) {
+            answerFromMemory(name, InstanceState.of(InstanceState.Kind.GONE), asker);
+        } else if (lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
+            reads.read(name, now, state -> answerFromMemory(name, state, asker));
         } else {
-            answerFromMemory(name, null, asker);
+            answerFromMemory(name, InstanceState.of(InstanceState.Kind.UNANSWERED), asker);
         }
     }
 
-    /** @param read the result that a lookup has found; null if there is none */
-    private void answerFromMemory(InstanceId name, Object read, Consumer<Reply> asker) {
+    /** @param read what the peers have of the instance */
+    private void answerFromMemory(InstanceId name, InstanceState read, Consumer<Reply> asker) {
         // a result that is not kept yet is among the undecided
         UndecidedInstance<P> it = undecided.get(name);
-        Object result = read != null ? read : machine(name.group()).result(name.instance());
+        Object result =
+                read.result() != null ? read.result() : machine(name.group()).result(name.instance());
         if (it != null) {
             it.ask(asker);
+        } else if (result == null && read.kind() == InstanceState.Kind.UNANSWERED) {
+            asker.accept(Reply.unanswered(name.group(), name.instance()));
         } else if (result == null) {
             asker.accept(new Reply(name.group(), name.instance(), Reply.Kind.ABSENT, 0, null));
         } else {
@@ -310,7 +315,11 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     void read(InstanceId name, Consumer<InstanceState> reader) {
-        if (isAdmitted()) {
+        UndecidedInstance<P> open = undecided.get(name);
+        if (isAdmitted() && open != null && machine(name.group()).result(name.instance()) != null) {
+            // the result leaves when this turn ends, and may have been reported before a restart
+            open.ask(reply -> reader.accept(InstanceState.decided(context.copyOfResult(reply.value()))));
+        } else if (isAdmitted()) {
             reads.read(
                     name,
                     now,

@@ -41,7 +41,8 @@ public final class Member<I, O> implements AutoCloseable {
      * restart.
      *
      * @return its result, once that is in the journal. It fails with a
-     *     {@link java.util.concurrent.RejectedExecutionException} if too many instances are undecided, a
+     *     {@link java.util.concurrent.RejectedExecutionException} if too many instances are undecided or too few
+     *     peers have answered about a barred one, a
      *     {@link NoResultException}, a {@link dev.earshot.runtime.core.ProcessFailure}, or a
      *     {@link java.util.concurrent.CancellationException} if the member stops.
      * @throws IllegalArgumentException if the number is below 1, or the input cannot be sent
@@ -60,8 +61,10 @@ public final class Member<I, O> implements AutoCloseable {
      * Reads the result of an instance without proposing. If this member has none and results are told, it asks the
      * others, for at most two seconds.
      *
-     * @return the result, or empty if no member in reach has one. It fails with a {@link NoResultException} if there may
-     *     be a result that is no longer known, and under overload or when the member stops as a proposal does.
+     * @return the result, or empty if enough members have answered to show that none had one. It fails with a
+     *     {@link java.util.concurrent.RejectedExecutionException} if too few have answered, or under overload: try again
+     *     then. It fails with a {@link NoResultException} if there may be a result that is no longer known, and when the
+     *     member stops as a proposal does.
      * @throws IllegalArgumentException if the number is below 1
      * @since 0.7.0
      */

@@ -96,7 +96,7 @@ final class Requests {
                 case OUTPUT, LEARNED -> future.complete(reply.value());
                 case FAILED -> future.completeExceptionally(ProcessFailure.reported((String) reply.value(), false));
                 case ABSENT -> future.completeExceptionally(new NoResultException(instance));
-                case BUSY -> future.completeExceptionally(busy());
+                case BUSY -> future.completeExceptionally(reply.isUnanswered() ? Unanswered.failure(instance) : busy());
             }
         }));
     }
@@ -110,6 +110,8 @@ final class Requests {
             proposals.release();
             if (state.kind() == InstanceState.Kind.GONE) {
                 future.completeExceptionally(new NoResultException(instance));
+            } else if (state.kind() == InstanceState.Kind.UNANSWERED) {
+                future.completeExceptionally(Unanswered.failure(instance));
             } else {
                 future.complete(Optional.ofNullable(state.result()));
             }

@@ -61,7 +61,8 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      *
      * @param instance from 1, and roughly in order
      * @param replyTo gets the result once that is in the journal. The errors are {@link RejectedExecutionException}
-     *     under overload, {@link IllegalArgumentException} for a bad number or input, {@link NoResultException},
+     *     under overload or if too few peers have answered about a barred instance,
+     *     {@link IllegalArgumentException} for a bad number or input, {@link NoResultException},
      *     {@link ProcessFailure}, and {@link CancellationException} if the actor stops, restarts or cannot start.
      */
     public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
@@ -85,7 +86,8 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         /**
          * Reads this instance.
          *
-         * @param replyTo gets the decision, or empty if no member in reach has one. The error is a
+         * @param replyTo gets the decision, or empty if enough members have answered to show that none had one. The
+         *     error is a {@link RejectedExecutionException} if too few have answered: try again then. It is a
          *     {@link NoResultException} if there may be a decision that is no longer known; otherwise as for
          *     {@link Propose}.
          */

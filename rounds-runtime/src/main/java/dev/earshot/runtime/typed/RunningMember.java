@@ -22,6 +22,7 @@ import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
+import dev.earshot.runtime.node.Unanswered;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
@@ -447,6 +448,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         }
 
         private StatusReply<Optional<Decision<O>>> found(long instance, InstanceState state) {
+            if (state.kind() == InstanceState.Kind.UNANSWERED) {
+                return StatusReply.error(Unanswered.failure(instance));
+            }
             return state.kind() == InstanceState.Kind.GONE
                     ? StatusReply.error(NodeMachine.noResult(instance))
                     : StatusReply.success(
@@ -462,7 +466,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
                 case OUTPUT, LEARNED -> StatusReply.success(streams.decision(reply.instance(), reply.value()));
                 case FAILED -> StatusReply.error(ProcessFailure.reported((String) reply.value(), false));
                 case ABSENT -> StatusReply.error(NodeMachine.noResult(reply.instance()));
-                case BUSY -> StatusReply.error(busy());
+                case BUSY -> StatusReply.error(reply.isUnanswered() ? Unanswered.failure(reply.instance()) : busy());
             };
         }
 

@@ -26,7 +26,9 @@ public record InstanceState(Kind kind, @Nullable Object result) {
         /** It has a durable result. */
         DECIDED,
         /** It takes no further part, and has no result to tell. The instance may have been decided. */
-        GONE
+        GONE,
+        /** Too few peers have answered a read. This is no member's own state, and is not on the wire. */
+        UNANSWERED
     }
 
     /** A state without a result. */

@@ -5,7 +5,8 @@ import dev.earshot.specs.api.Internal;
 /**
  * What a member answers to a proposal.
  *
- * @param number the round of an output, or the process from which a result was learned; otherwise 0
+ * @param number the round of an output, or the process from which a result was learned; 1 if the member
+ *     is busy for want of answers; otherwise 0
  * @param value the result, or the text of a failure; otherwise null
  * @hidden
  */
@@ -25,12 +26,22 @@ public record Reply(int group, long instance, Kind kind, int number, Object valu
         FAILED,
         /** It takes no part and knows no result. */
         ABSENT,
-        /** It has too many instances, and may be asked again. */
+        /** It has too many instances, or too few answers about a barred one. It may be asked again. */
         BUSY
     }
 
     /** Whether the value is a result. */
     public boolean isResult() {
         return kind == Kind.OUTPUT || kind == Kind.LEARNED;
+    }
+
+    /** The member is barred from the instance, and a peer that may have the result has not answered. */
+    public static Reply unanswered(int group, long instance) {
+        return new Reply(group, instance, Kind.BUSY, 1, null);
+    }
+
+    /** Whether the member is busy for want of {@linkplain #unanswered answers}. */
+    public boolean isUnanswered() {
+        return kind == Kind.BUSY && number == 1;
     }
 }

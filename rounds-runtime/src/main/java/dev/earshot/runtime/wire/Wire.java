@@ -258,7 +258,7 @@ public final class Wire {
     }
 
     private InstanceState readState(ByteReader in) {
-        InstanceState.Kind kind = STATES[in.readChoice(STATES.length - 1)];
+        InstanceState.Kind kind = STATES[in.readChoice(InstanceState.Kind.GONE.ordinal())];
         return new InstanceState(kind, kind == InstanceState.Kind.DECIDED ? outputs.read(in) : null);
     }
 

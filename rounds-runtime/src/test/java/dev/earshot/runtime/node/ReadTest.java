@@ -4,10 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyCounting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -103,5 +112,134 @@ class ReadTest {
 
         assertThat(read(0, 0, 1, 0)).extracting(InstanceState::kind).containsExactly(Kind.DECIDED);
         assertThat(read(1, 0, 1, 0)).containsExactly(InstanceState.of(Kind.UNUSED));
+    }
+
+    private void decideWithoutP2() {
+        group.start(0, 1, 2);
+        group.crash(2);
+        group.decide(1, 7);
+        group.run(30_000);
+        group.start(2);
+    }
+
+    @Test
+    void silence_is_not_taken_for_no_decision() {
+        decideWithoutP2();
+        group.lost = mail -> mail.to() == 2;
+
+        assertThat(read(2, 0, 1, 2600)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+    }
+
+    @Test
+    void a_read_waits_for_suspected_peers_whose_answers_it_needs() {
+        decideWithoutP2();
+        group.lost = mail -> true;
+        group.run(1500);
+        List<InstanceState> states = read(2, 0, 1, 500);
+
+        group.lost = mail -> false;
+        group.run(1000);
+
+        assertThat(states).containsExactly(InstanceState.decided(7));
+    }
+
+    @Test
+    void beside_a_silent_peer_a_read_is_empty_only_if_a_majority_has_not_started_the_instance() {
+        group.start(0, 1, 2);
+        group.propose(1, 0, 2, 7);
+        assertThat(read(0, 0, 2, 5)).containsExactly(InstanceState.of(Kind.UNUSED));
+
+        group.crash(2);
+        group.run(3000);
+
+        assertThat(read(0, 0, 1, 5)).containsExactly(InstanceState.of(Kind.UNUSED));
+        assertThat(read(0, 0, 2, 2600)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+    }
+
+    /** All take the input of p0, which needs nobody for that. */
+    static final class Dictated extends RoundProcess<Integer, Integer> {
+        int x;
+        boolean decided;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Round<Integer>() {
+                @Override
+                public void send(Outbox<Integer> out) {
+                    out.broadcast(x);
+                }
+
+                @Override
+                public void update(Mailbox<Integer> in) {
+                    if (in.has(Pid.of(0))) {
+                        x = in.from(Pid.of(0));
+                        decided = true;
+                    }
+                }
+            });
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return decided ? Optional.of(x) : Optional.empty();
+        }
+    }
+
+    @Test
+    void where_a_minority_can_decide_all_peers_must_answer() {
+        Protocol<Dictated> protocol = Protocol.of(Dictated::new, spec -> {
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+        });
+        group.blueprint = new GroupDefinition<>("test", 3, 1, protocol, Integer.class, false);
+        group.start(0, 1, 2);
+        List<Reply> alone = group.propose(0, 0, 1, 7);
+        group.run(500);
+        group.crash(0);
+        group.run(3000);
+
+        assertThat(alone).extracting(Reply::value).containsExactly(7);
+        assertThat(read(1, 0, 1, 2600)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+    }
+
+    @Test
+    void peers_that_know_no_lookups_count_as_silent() {
+        group.startOnWire(3, 0, 1);
+        group.start(2);
+
+        assertThat(read(2, 0, 1, 5)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+    }
+
+    @Test
+    void a_barred_instance_is_not_called_lost_while_peers_are_silent() {
+        group.start(0, 1, 2);
+        group.decide(1, 7);
+        group.loseJournal(2);
+        group.lost = mail -> mail.to() == 2 && group.get(2).status().admitted();
+        group.start(2);
+
+        List<Reply> replies = group.propose(2, 0, 1, 8);
+
+        assertThat(read(2, 0, 1, 2600)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+        assertThat(replies).containsExactly(Reply.unanswered(0, 1));
+        group.lost = mail -> false;
+        assertThat(group.decide(1, 8)).containsExactly(7, 7, 7);
+    }
+
+    @Test
+    void a_read_in_the_first_turn_after_a_restart_gives_the_reported_result() {
+        group.blueprint =
+                new GroupDefinition<>("test", 3, 1, Protocol.of(Dictated::new, spec -> {}), Integer.class, false);
+        group.start(0, 1, 2);
+        group.decide(1, 7);
+
+        group.open(Wire.LATEST, 0);
+
+        assertThat(read(0, 0, 1, 1)).containsExactly(InstanceState.decided(7));
     }
 }

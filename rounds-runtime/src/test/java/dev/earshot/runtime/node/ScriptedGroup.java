@@ -75,6 +75,12 @@ final class ScriptedGroup {
     }
 
     void startOnWire(int version, int... processes) {
+        open(version, processes);
+        run(20);
+    }
+
+    /** Starts the members, and runs no turn. */
+    void open(int version, int... processes) {
         for (int p : processes) {
             NodeSettings settings = new NodeSettings(
                     p,
@@ -92,7 +98,6 @@ final class ScriptedGroup {
             up.put(p, machine);
             due[p] = now;
         }
-        run(20);
     }
 
     private NodePorts ports(int p) {
