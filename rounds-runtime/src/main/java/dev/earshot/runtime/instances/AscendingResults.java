@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Merges the pages of results that the peers send to a new incarnation. Together the peers may retain more than one member
- * can, and a member evicts what it has learned first. So it learns in the order of the numbers, and keeps the highest.
+ * Merges the pages of results that the peers send to a new incarnation. It learns in the order of the numbers, because
+ * its {@link InstanceHistory} closes the lowest gaps when there are too many, and asks for those no more.
  *
  * <p>A peer that was down sends 1 and 2, and another sends 65 and 66. Only 1 and 2 are learned, since
  * the first peer may also have 3. The others are sent again.

@@ -37,6 +37,9 @@ public final class DecisionCatchUp {
 
     private record Received(int from, CatchUpMessage part) {}
 
+    /** @param held covers the instances whose results the asker may still get here */
+    private record Page(InstanceSet held, boolean hasResults) {}
+
     private final PidSet peers;
     private final boolean tells;
     private final boolean needsMajority;
@@ -154,10 +157,7 @@ public final class DecisionCatchUp {
     /** Learns what the peers have sent with their answers, and returns whether more barred results may follow. */
     private boolean learnPages() {
         SortedMap<Long, AscendingResults.Told> results = pages.take();
-        long lowest = results.isEmpty() ? 0 : history.lowestToLearn(results.keySet());
-        // a peer that answers late must not evict higher results with its old ones
-        results.headMap(lowest).keySet().forEach(instance -> history.known.add(instance, instance));
-        results.tailMap(lowest).forEach((instance, told) -> learn(told.from(), instance, told.value()));
+        results.forEach((instance, told) -> learn(told.from(), instance, told.value()));
         return results.keySet().stream().anyMatch(instance -> history.barred.contains(instance, instance));
     }
 
@@ -216,45 +216,55 @@ public final class DecisionCatchUp {
 
     private void answer(int to, InstanceSet missing, long now) {
         MemberMachine<?> machine = history.machine.get();
-        InstanceSet known = missing.and(history.known);
-        InstanceSet held = undecided(it -> true).and(known).without(history.stalled);
-        InstanceSet ended = known.without(held);
-        Map<Long, Object> results = ended.runs() == 0 ? Map.of() : machine.results();
-        int left = MOST_RESULTS;
-        for (var result : results.entrySet()) {
-            long instance = result.getKey();
-            if (ended.contains(instance, instance)) {
-                // large results must leave room for the answer, but each page has one, so that no group starves
-                boolean isPageFull = left <= 0 || (left < MOST_RESULTS && host.isBusy(to));
-                left--;
-                // a result among the undecided is not durable yet
-                boolean later = isPageFull || undecided.get(new InstanceId(history.group, instance)) != null;
-                if (tells
-                        ? later || send(to, new CatchUpMessage.Result(instance, result.getValue()))
-                        : awaitsLatecomer(instance)) {
-                    held.add(instance, instance);
-                }
-            }
-        }
+        Page page = tells ? sendPage(to, missing) : new Page(awaitingLatecomers(missing), false);
+        InstanceSet held = undecided(it -> true).and(missing).without(history.stalled);
+        held.addAll(page.held());
         InstanceSet deserted =
-                undecided(it -> machine.isDesertedBy(it.name.instance(), to)).and(known);
+                undecided(it -> machine.isDesertedBy(it.name.instance(), to)).and(missing);
         if (deserted.runs() > 0 && host.hadSilentPeerSince(now - STALLED)) {
             // they may be decided once the silent peer is heard, and a new incarnation learns on while it has no answer
-            boolean hasSentResults = tells && left < MOST_RESULTS;
-            if (!hasSentResults) {
+            if (!page.hasResults()) {
                 return;
             }
             // results are learned only with an answer
             held.addAll(deserted);
         }
-        InstanceSet forgotten = known.without(held).coarsen(MOST_ANSWERED_RUNS);
-        InstanceSet barred = missing.and(history.barred).without(known).coarsen(MOST_ANSWERED_RUNS);
+        InstanceSet unheld = missing.without(held);
+        InstanceSet forgotten = unheld.and(history.known).coarsen(MOST_ANSWERED_RUNS);
+        InstanceSet barred = unheld.and(history.barred).without(history.known).coarsen(MOST_ANSWERED_RUNS);
         send(to, new CatchUpMessage.Answer(held.coarsen(MOST_ANSWERED_RUNS), forgotten, barred, machine.usedUpTo()));
     }
 
+    /** Sends the lowest of the missing results. All above a full page count as held, until a later page reaches them. */
+    private Page sendPage(int to, InstanceSet missing) {
+        InstanceSet held = InstanceSet.exact();
+        boolean hasResults = false;
+        int left = MOST_RESULTS;
+        for (var result : history.lowestResults(missing, MOST_RESULTS + 1).entrySet()) {
+            long instance = result.getKey();
+            // large results must leave room for the answer, but each page has one, so that no group starves
+            if (left-- == 0 || (hasResults && host.isBusy(to))) {
+                held.add(instance, history.known.highest());
+                break;
+            }
+            boolean isDurable = undecided.get(new InstanceId(history.group, instance)) == null;
+            hasResults |= isDurable;
+            if (!isDurable || send(to, new CatchUpMessage.Result(instance, result.getValue()))) {
+                held.add(instance, instance);
+            }
+        }
+        return new Page(held, hasResults);
+    }
+
     /** An instance whose result cannot be told may linger for ever, so a peer gets a limited time to take part. */
-    private boolean awaitsLatecomer(long instance) {
-        return history.machine.get().machine(instance).isPresent() && !endedLongAgo.contains(instance, instance);
+    private InstanceSet awaitingLatecomers(InstanceSet missing) {
+        InstanceSet lingering = InstanceSet.exact();
+        history.machine
+                .get()
+                .liveResults(it -> missing.contains(it, it))
+                .keySet()
+                .forEach(it -> lingering.add(it, it));
+        return lingering.without(endedLongAgo);
     }
 
     private boolean awaitsAnswer(PidSet suspected, long now) {

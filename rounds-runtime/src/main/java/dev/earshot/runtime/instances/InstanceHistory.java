@@ -1,11 +1,11 @@
 package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
-import java.util.NavigableSet;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
@@ -98,14 +98,23 @@ public final class InstanceHistory {
         return barred;
     }
 
-    /** The lowest number that stays, if the member keeps the highest of its results and of these. There must be one. */
-    long lowestToLearn(Set<Long> offered) {
-        NavigableSet<Long> all = new TreeSet<>(machine.get().results().keySet());
-        all.addAll(offered);
-        while (all.size() > retained) {
-            all.pollFirst();
+    /** The results of the lowest of these instances, at most so many. Its cost does not depend on the other results. */
+    SortedMap<Long, Object> lowestResults(InstanceSet wanted, int most) {
+        NavigableMap<Long, Object> lowest = machine.get().liveResults(it -> wanted.contains(it, it));
+        ResultStore past = machine.get().pastResults();
+        int left = most;
+        for (int run = 0; run < wanted.runs() && left > 0; run++) {
+            for (var stored = past.between(wanted.first(run), wanted.last(run)).iterator();
+                    left > 0 && stored.hasNext();
+                    left--) {
+                ResultStore.Stored result = stored.next();
+                lowest.put(result.number(), result.value());
+            }
         }
-        return all.first();
+        while (lowest.size() > most) {
+            lowest.pollLastEntry();
+        }
+        return lowest;
     }
 
     boolean isKnown(long instance) {

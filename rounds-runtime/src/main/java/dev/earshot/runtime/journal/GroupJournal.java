@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.core.Persisted;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.member.UsedNumbers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,19 +33,27 @@ final class GroupJournal {
         Entry(long number) {
             this.number = number;
         }
+
+        boolean isFetched() {
+            return states.isEmpty() && resultRound == ResultStore.LEARNED;
+        }
     }
 
+    /** Reading evicts nothing from it, since the dates of results depend on the bar, which is known only afterwards. */
+    final ResultStore past;
+
     private final int mostStates;
-    private final int mostPast;
     private final Map<Long, Entry> live = new LinkedHashMap<>();
-    private final Deque<Entry> past = new ArrayDeque<>();
     private final List<Entry> changed = new ArrayList<>();
     private final ByteWriter scratch = new ByteWriter();
     private UsedNumbers used = new UsedNumbers();
 
+    /** How many of the newest results a checkpoint holds: all, unless they are too large. */
+    private int checkpointed;
+
     GroupJournal(int mostStates, int mostPast) {
         this.mostStates = mostStates;
-        this.mostPast = mostPast;
+        this.past = new ResultStore(mostPast);
     }
 
     void state(long instance, int round, Object[] state) {
@@ -64,7 +73,8 @@ final class GroupJournal {
     /** Whether it had a result. */
     boolean ended(long instance) {
         Entry entry = changing(instance);
-        end(entry);
+        end(entry, entry.isFetched());
+        past.evict();
         return entry.result != null;
     }
 
@@ -94,23 +104,30 @@ final class GroupJournal {
         entry.states.addLast(state);
     }
 
-    private void end(Entry entry) {
+    private void end(Entry entry, boolean isFetched) {
         live.remove(entry.number);
         entry.states = null;
-        if (entry.result != null) {
-            past.addLast(entry);
+        if (entry.result == null) {
+            return;
         }
-        if (past.size() > mostPast) {
-            past.removeFirst();
+        if (isFetched) {
+            past.addFetched(entry.number, entry.result);
+        } else {
+            past.add(entry.number, entry.result, entry.resultRound);
         }
+        checkpointed = Math.min(checkpointed + 1, past.size());
     }
 
-    /** Of the results of ended instances; gives how many those were. */
+    private List<ResultStore.Stored> durableResults() {
+        past.evict();
+        checkpointed = Math.min(checkpointed, past.size());
+        return past.newest(checkpointed);
+    }
+
+    /** Leaves the older half of its results out of checkpoints, and returns how many those are. */
     int forgetOlderHalf() {
-        int half = (past.size() + 1) / 2;
-        for (int i = 0; i < half; i++) {
-            past.removeFirst();
-        }
+        int half = (checkpointed + 1) / 2;
+        checkpointed -= half;
         return half;
     }
 
@@ -127,8 +144,14 @@ final class GroupJournal {
 
     void writeAll(JournalCodecs codecs, ByteWriter out) {
         used.write(out);
-        out.writeNumber(past.size() + live.size());
-        past.forEach(entry -> write(entry, 0, true, codecs, out));
+        List<ResultStore.Stored> results = durableResults();
+        out.writeNumber(results.size() + live.size());
+        for (ResultStore.Stored result : results) {
+            out.writeNumber(result.number());
+            out.writeByte(HAS_RESULT | ENDED);
+            out.writeNumber(result.round());
+            codecs.writeResult(result.value(), scratch, out);
+        }
         live.values().forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, codecs, out));
     }
 
@@ -165,7 +188,8 @@ final class GroupJournal {
                 entry.result = decoder.result(in);
             }
             if ((flags & ENDED) != 0) {
-                end(entry);
+                // a checkpoint lists its results by date
+                end(entry, !all && entry.isFetched());
                 continue;
             }
             entry.round = (int) in.readNumber();
@@ -180,7 +204,7 @@ final class GroupJournal {
         live.forEach((number, it) ->
                 persisted.put(number, new Persisted(it.round, List.copyOf(it.states), it.result, it.resultRound)));
         Map<Long, Object> results = new LinkedHashMap<>();
-        past.forEach(it -> results.put(it.number, it.result));
+        durableResults().forEach(it -> results.put(it.number(), it.value()));
         return new Recovered(used.copy(), persisted, results);
     }
 }

@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import java.io.IOException;
@@ -138,6 +139,11 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** What it knows of the group. */
     public Recovered recovered(int group) {
         return state.group(group).recovered();
+    }
+
+    /** The results of the group's ended instances, for the member to share. */
+    public ResultStore results(int group) {
+        return state.group(group).past;
     }
 
     /** The journal of a group. */

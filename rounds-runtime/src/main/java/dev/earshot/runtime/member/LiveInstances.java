@@ -11,9 +11,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /**
  * The instances of one process, from their start to their end. It remembers the used numbers and the latest results.
@@ -124,7 +126,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     void adopt(long number, Object result) {
         used.add(number);
-        archive.put(number, result);
+        archive.putFetched(number, result);
         turn.adopted(number, result);
     }
 
@@ -286,13 +288,25 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         return archived == null && retained != null ? retained.get(number) : archived;
     }
 
+    ResultStore pastResults() {
+        return archive.byAge();
+    }
+
+    NavigableMap<Long, Object> liveResults(LongPredicate wanted) {
+        NavigableMap<Long, Object> results = new TreeMap<>();
+        live.all().stream()
+                .filter(it -> it.result != null && wanted.test(it.number))
+                .forEach(it -> results.put(it.number, it.result));
+        return results;
+    }
+
     SortedMap<Long, Object> results() {
         SortedMap<Long, Object> all = new TreeMap<>();
         archive.addTo(all);
         if (retained != null) {
             all.putAll(retained);
         }
-        inOrder().stream().filter(it -> it.result != null).forEach(it -> all.put(it.number, it.result));
+        all.putAll(liveResults(any -> true));
         return all;
     }
 

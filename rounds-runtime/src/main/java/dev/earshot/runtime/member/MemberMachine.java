@@ -12,10 +12,12 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -76,6 +78,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         private Faults.Sender faults;
         private LongSupplier syncNanos;
         private boolean overseen;
+        private ResultStore results;
 
         private Builder(ProcessContext<P> context, Transport transport) {
             this.context = context;
@@ -124,6 +127,17 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         /** Where the state is stored; nowhere by default. */
         public Builder<P> journal(Journal<? super P> store) {
             journal = Objects.requireNonNull(store, "journal");
+            return this;
+        }
+
+        /**
+         * Archives the results in this store, which the journal may share.
+         *
+         * @hidden
+         */
+        @Internal
+        public Builder<P> results(ResultStore store) {
+            results = store;
             return this;
         }
 
@@ -184,7 +198,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
 
         private PastResults archive() {
-            return overseen ? new PastResults.ByNumber(archived) : new PastResults.ByAge(archived);
+            if (results != null) {
+                return results;
+            }
+            return overseen ? new PastResults.ByNumber(archived) : new ResultStore(archived);
         }
 
         private MemberInterceptor<P> environment() {
@@ -492,6 +509,26 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** All results that are known, by instance. */
     public SortedMap<Long, Object> results() {
         return live.results();
+    }
+
+    /**
+     * The archived results. The caller must not change them.
+     *
+     * @hidden
+     */
+    @Internal
+    public ResultStore pastResults() {
+        return live.pastResults();
+    }
+
+    /**
+     * A copy of the results of those wanted instances that are still live.
+     *
+     * @hidden
+     */
+    @Internal
+    public NavigableMap<Long, Object> liveResults(LongPredicate wanted) {
+        return live.liveResults(wanted);
     }
 
     /** Whether the instance has no result here, and some other process has left it for good. */

@@ -3,13 +3,16 @@ package dev.earshot.runtime.member;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.LongArrayQueue;
 
 /** The latest results, kept for latecomers. */
-sealed interface PastResults {
+sealed interface PastResults permits ResultStore, PastResults.ByNumber {
     /** Ignores a result that is null. */
     void put(long number, Object result);
+
+    /** The same for an instance that has never run here. */
+    default void putFetched(long number, Object result) {
+        put(number, result);
+    }
 
     /** The result of the instance; null if it is not known any more, or there was none. */
     Object get(long number);
@@ -20,50 +23,7 @@ sealed interface PastResults {
     void addTo(Map<Long, Object> all);
 
     /** The same results, in a store that suits any numbers. */
-    PastResults byAge();
-
-    /** Keeps those that were put last, whatever their numbers. */
-    final class ByAge implements PastResults {
-        private final int capacity;
-        private final Long2ObjectHashMap<Object> results = new Long2ObjectHashMap<>();
-        private final LongArrayQueue order = new LongArrayQueue();
-
-        ByAge(int capacity) {
-            this.capacity = Math.max(1, capacity);
-        }
-
-        @Override
-        public void put(long number, Object result) {
-            // the queue cannot hold the lowest long, which is used from the start
-            if (result != null && number != order.nullValue() && results.put(number, result) == null) {
-                order.addLong(number);
-                if (order.size() > capacity) {
-                    results.remove(order.pollLong());
-                }
-            }
-        }
-
-        @Override
-        public Object get(long number) {
-            return results.get(number);
-        }
-
-        @Override
-        public void clear() {
-            results.clear();
-            order.clear();
-        }
-
-        @Override
-        public void addTo(Map<Long, Object> all) {
-            results.forEach(all::put);
-        }
-
-        @Override
-        public PastResults byAge() {
-            return this;
-        }
-    }
+    ResultStore byAge();
 
     /** A result's place is its number modulo the capacity. This is faster, and suits only consecutive numbers. */
     final class ByNumber implements PastResults {
@@ -114,10 +74,10 @@ sealed interface PastResults {
         }
 
         @Override
-        public PastResults byAge() {
+        public ResultStore byAge() {
             Map<Long, Object> inOrder = new TreeMap<>();
             addTo(inOrder);
-            PastResults byAge = new ByAge(capacity);
+            ResultStore byAge = new ResultStore(capacity);
             inOrder.forEach(byAge::put);
             return byAge;
         }

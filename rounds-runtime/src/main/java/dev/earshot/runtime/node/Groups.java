@@ -21,6 +21,7 @@ import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -66,6 +67,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final NodeSettings settings;
     private final ProcessContext<P> context;
     private final IntFunction<Journal<P>> journals;
+    private final IntFunction<ResultStore> stores;
     private final FrameOutbox outbox;
     private final SharedInputs shared;
     private final OrphanedInstances orphans;
@@ -102,6 +104,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             NodeSettings settings,
             ProcessContext<P> context,
             IntFunction<Journal<P>> journals,
+            IntFunction<ResultStore> stores,
             FrameOutbox outbox,
             Probe<P> probe,
             Notices notices,
@@ -114,6 +117,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.settings = settings;
         this.context = context;
         this.journals = journals;
+        this.stores = stores;
         this.outbox = outbox;
         PidSet peers = PidSet.all(context.n()).without(context.self());
         this.shared = new SharedInputs(peers, outbox::add);
@@ -165,10 +169,14 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private MemberMachine<P> machine(int group) {
         MemberMachine<P> machine = machines.get(group);
         if (machine == null) {
+            InstanceSet barred = histories.of(group).barred();
+            ResultStore results = stores.apply(group);
+            results.bar(instance -> barred.contains(instance, instance));
             MemberMachine.Builder<P> builder = MemberMachine.builder(context, (to, batch) -> send(to, group, batch))
                     .limits(mostLive(), share(count, settings.results()))
                     .seed(seed + group)
                     .journal(journals.apply(group))
+                    .results(results)
                     .joining(joining == null ? Joining.whenTold() : (member, instance, time) -> join(group, instance))
                     .noticesEvery(NOTICE);
             machine = (faults == null ? builder : builder.faults(faults)).build();
@@ -211,6 +219,11 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         for (int run = 0; run < barred.runs(); run++) {
             machine.bar(barred.first(run), barred.last(run));
         }
+    }
+
+    /** Makes the machine of a group, which tells the bar to its store of results. */
+    void prepare(int group) {
+        machine(group);
     }
 
     void recover(int group, Recovered kept) {

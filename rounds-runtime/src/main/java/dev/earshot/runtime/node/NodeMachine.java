@@ -10,6 +10,7 @@ import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -94,14 +95,10 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         ModelContext site = ModelContext.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
         this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
+        int retained = Groups.share(blueprint.groups, settings.results());
         this.journal = Optional.ofNullable(disk)
                 .map(it -> new JournalFile<>(
-                        it,
-                        blueprint.wire.own(),
-                        context,
-                        blueprint.codecs(),
-                        Groups.share(blueprint.groups, settings.results()),
-                        settings.fileBytes()));
+                        it, blueprint.wire.own(), context, blueprint.codecs(), retained, settings.fileBytes()));
         this.disk = disk;
         this.identity = journal.map(JournalFile::identity).orElse(blueprint.wire.own());
         byte[] note = journal.map(JournalFile::note).orElse(new byte[0]);
@@ -134,6 +131,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 settings,
                 context,
                 group -> journal.map(it -> it.of(group)).orElseGet(Journal::none),
+                group -> journal.map(it -> it.results(group)).orElseGet(() -> new ResultStore(retained)),
                 outbox,
                 probe,
                 notices,
@@ -188,6 +186,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     }
 
     private void recover(JournalFile<P> file) {
+        // the checkpoint evicts by the bar
+        file.groups().forEach(groups::prepare);
         sync(true);
         file.remarks().forEach(notices::say);
         file.identityNote().ifPresent(note -> notices.say("notes that its journal " + note));

@@ -14,7 +14,7 @@ class FarNumbersTest {
 
     @Test
     void the_latest_results_stay_whatever_their_numbers() {
-        PastResults results = new PastResults.ByAge(4);
+        PastResults results = new ResultStore(4);
         for (long number : new long[] {FAR, 4, 8, 16, 12}) {
             results.put(number, "v" + number);
         }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts and replaced disks, at the worst moments, neither change a result nor lose it. */
 class LostAndWrongResultsTest {
@@ -215,6 +217,49 @@ class LostAndWrongResultsTest {
         replaceDisk(1);
 
         assertThat(readNow(0, 1)).isEqualTo(InstanceState.decided(7));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, false", "200, true", "5, false", "5, true"})
+    void a_decision_made_while_learning_outlasts_the_learned_results(long recent, boolean restarts) {
+        group.start(0, 1, 2);
+        LongStream.rangeClosed(101, 170).forEach(i -> group.decide(i, 7));
+        group.loseJournal(2);
+        group.lost = mail -> has(mail, CatchUpMessage.class);
+        group.start(2);
+        group.crash(1);
+        assertThat(group.decide(recent, 8)).containsExactly(8, 8);
+        group.run(30_000);
+        group.lost = mail -> false;
+        group.start(1);
+        awaitAllReady();
+        if (restarts) {
+            group.start(2);
+        }
+        LongStream.rangeClosed(201, 230).forEach(i -> group.decide(i, 7));
+
+        replaceDisk(0);
+
+        assertThat(readNow(0, recent)).isEqualTo(InstanceState.decided(8));
+    }
+
+    @Test
+    void old_results_that_are_read_evict_no_newer_one() {
+        group.start(0, 1, 2);
+        group.crash(2);
+        group.run(3000);
+        LongStream.rangeClosed(1, 60).forEach(i -> group.decide(i, 7));
+        group.run(30_000);
+        group.start(2);
+        group.decide(61, 8);
+        group.run(1000);
+
+        LongStream.rangeClosed(1, 60).forEach(i -> readNow(2, i));
+        LongStream.rangeClosed(62, 90).forEach(i -> group.decide(i, 7));
+        group.start(2);
+        group.run(1000);
+
+        assertThat(group.get(2).results()).hasSize(64).allMatch(it -> it.instance() > 26);
     }
 
     private void decideAll(long first, long last, int... members) {
