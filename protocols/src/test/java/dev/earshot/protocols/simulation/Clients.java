@@ -109,6 +109,7 @@ final class Clients {
 
     void propose(Host host, Name name, Consumer<Reply> then) {
         boolean[] answered = {false};
+        Runnable checkAbsent = world.safety.proposing(host.index, name);
         submit(host, host, name, reply -> {
             world.transcript.say(() -> "p" + host.index + " replies for " + name + ": " + Coverage.name(reply.kind())
                     + (reply.value() == null ? "" : " " + BatchEntryReader.show(reply.value())));
@@ -117,21 +118,23 @@ final class Clients {
             }
             answered[0] = true;
             world.safety.outcome(host.index, reply);
+            if (reply.kind() == Reply.Kind.ABSENT) {
+                checkAbsent.run();
+            }
             then.accept(reply);
         });
     }
 
     void read(Host host, Name name, Consumer<InstanceState> then) {
         boolean[] answered = {false};
+        Consumer<InstanceState> check = world.safety.reading(host.index, name);
         host.read(name, state -> {
             world.transcript.say(() -> "p" + host.index + " reads " + name + ": " + Coverage.name(state.kind()));
             if (answered[0]) {
                 world.safety.fail(Check.REPLIES, "a read of " + name + " gets the extra reply " + state);
             }
             answered[0] = true;
-            if (state.result() != null) {
-                world.safety.read(host.index, name, state.result());
-            }
+            check.accept(state);
             then.accept(state);
         });
     }

@@ -51,6 +51,8 @@ final class Coverage {
         EVICTED_RESULT,
         LEARNED_RESULT,
         READ_RESULT,
+        EMPTY_READ,
+        UNANSWERED_READ,
         /** A new incarnation was ready, and had a result that a peer had told before. */
         RESULT_KEPT_ACROSS_LOST_JOURNAL,
         FORWARDED_INPUT,

@@ -60,6 +60,12 @@ enum PlantedMemberBug {
     READ_LEARNS_A_RUNNING_INSTANCE(
             "instances/DecisionReads", "conclude", callGives("wants", true), Check.INVARIANT, Fault.LOSS),
 
+    SILENCE_SETTLES_A_READ("instances/DecisionReads", "suffice", returns(true), Check.READS, Fault.PARTITION),
+    SILENCE_LOSES_A_BARRED_RESULT(
+            "instances/DecisionReads", "suffice", callGives("isEmpty", true), Check.READS, Story.REPLACED_DISKS),
+    FETCHED_RESULTS_ARE_THE_NEWEST(
+            "member/ResultStore", "dateOfFetched", returns(Long.MAX_VALUE), Check.EVICTION, Story.EVICTED_RESULTS),
+
     // a journal that went back
     ANY_JOURNAL_IS_CONFIRMED(
             "wire/JournalSyncMark", "covers", returns(true), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),

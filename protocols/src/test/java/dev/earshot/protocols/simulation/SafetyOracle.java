@@ -7,6 +7,7 @@ import dev.earshot.protocols.simulation.Network.Packet;
 import dev.earshot.protocols.simulation.Violation.Check;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Checks every frame, reply and status against all that came before. It sees only what leaves a member. */
@@ -32,6 +34,7 @@ final class SafetyOracle {
     private int learning;
 
     private int everFull;
+    private int lostJournals;
 
     SafetyOracle(World world) {
         this.world = world;
@@ -103,10 +106,44 @@ final class SafetyOracle {
                         .anyMatch(q -> q != member && (history.voices[q] == null || history.voices[q].since >= late));
     }
 
-    /** The result of a read need not be in the reader's journal. */
-    void read(int member, Name name, Object value) {
-        world.count(Path.READ_RESULT);
-        agrees(member, history(name.group(), name.number()), value);
+    /** A read begins. Returns the check of its answer, whose result need not be in the reader's journal. */
+    Consumer<InstanceState> reading(int member, Name name) {
+        History before = histories.get(name);
+        boolean asksPeers = world.deployment.trust() == Deployment.Trust.ONE_WORD;
+        boolean wasReported = before != null && (asksPeers ? before.value != null : before.hasTold(member));
+        Runnable calledLost = asking(member, name);
+        return state -> {
+            if (state.result() != null) {
+                world.count(Path.READ_RESULT);
+                agrees(member, history(name.group(), name.number()), state.result());
+            } else if (state.kind() == InstanceState.Kind.GONE) {
+                calledLost.run();
+            } else if (state.kind() != InstanceState.Kind.UNUSED && state.kind() != InstanceState.Kind.RUNNING) {
+                world.count(Path.UNANSWERED_READ);
+            } else if (wasReported && !world.operator.isStale(member)) {
+                fail(Check.READS, "p" + member + " reads no decision of " + name + ", which was reported before");
+            } else {
+                world.count(Path.EMPTY_READ);
+            }
+        };
+    }
+
+    /** A proposal begins. Returns the check of the reply ABSENT, which a barred member gives only as it would to a read. */
+    Runnable proposing(int member, Name name) {
+        History history = histories.get(name);
+        return history != null && (history.barred & (1 << member)) != 0 ? asking(member, name) : () -> {};
+    }
+
+    /** Returns the check of the answer that no member has the result any more. */
+    private Runnable asking(int member, Name name) {
+        History history = histories.get(name);
+        boolean wasRetained = history != null && history.told != 0;
+        int lostBefore = lostJournals;
+        return () -> {
+            if (wasRetained && lostJournals == lostBefore && !world.scenario.upgrading() && isLearnable(name)) {
+                fail(Check.READS, "p" + member + " calls the result of " + name + " lost, which a member retains");
+            }
+        };
     }
 
     private void told(int member, History history, Object value) {
@@ -235,6 +272,7 @@ final class SafetyOracle {
             history.sources[member] = history.told & peers;
         }
         learning |= 1 << member;
+        lostJournals++;
     }
 
     /** Whether a new incarnation can learn the instance's result from a peer that has told it. */

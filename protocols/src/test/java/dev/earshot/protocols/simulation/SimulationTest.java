@@ -77,6 +77,16 @@ class SimulationTest {
 
     @Tag("medium")
     @Test
+    void the_latest_results_outlast_replaced_disks_in_a_group_that_evicts() {
+        Coverage coverage = new Coverage();
+
+        run(Story.EVICTED_RESULTS, LongStream.range(0, STORIES), coverage);
+
+        assertThat(coverage.counts().get("evicted result")).isPositive();
+    }
+
+    @Tag("medium")
+    @Test
     void lone_proposals_give_way_and_others_outlast_an_outage() {
         Coverage coverage = new Coverage();
 
@@ -90,6 +100,7 @@ class SimulationTest {
     void a_thousand_more_seeds_of_each_story_pass() {
         run(Story.REPLACED_DISKS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
         run(Story.LONE_PROPOSALS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
+        run(Story.EVICTED_RESULTS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
     }
 
     @Test

@@ -9,7 +9,9 @@ enum Story {
     /** Each disk is replaced in turn, as soon as all members are ready. */
     REPLACED_DISKS,
     /** Members are full of proposals that too few others have. */
-    LONE_PROPOSALS;
+    LONE_PROPOSALS,
+    /** Disks are replaced in a group that has more results than it retains. */
+    EVICTED_RESULTS;
 
     /** @param reader gets the transcript; null for none */
     World world(long seed, Coverage coverage, Consumer<String> reader) {
@@ -18,6 +20,7 @@ enum Story {
             case MIXED -> new World(seed, coverage, reader);
             case REPLACED_DISKS -> ReplacedDisks.world(dice, coverage, reader);
             case LONE_PROPOSALS -> LoneProposals.world(dice, coverage, reader);
+            case EVICTED_RESULTS -> EvictedResults.world(dice, coverage, reader);
         };
     }
 
@@ -27,6 +30,7 @@ enum Story {
             case MIXED -> playMixed(world);
             case REPLACED_DISKS -> new ReplacedDisks(world).play();
             case LONE_PROPOSALS -> new LoneProposals(world).play();
+            case EVICTED_RESULTS -> new EvictedResults(world).play();
         }
     }
 

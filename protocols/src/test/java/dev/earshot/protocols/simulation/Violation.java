@@ -17,6 +17,10 @@ final class Violation extends AssertionError {
         FLOOR,
         /** A new incarnation that is ready has the results that its peers had told, and retain. */
         RETENTION,
+        /** A read denies no decision that was reported before it began, and calls none lost that a member retains. */
+        READS,
+        /** The latest results outlast the older ones, also when disks are replaced. */
+        EVICTION,
         /** Where one peer's word is not enough, a member has no result of an instance in which it took no part. */
         TELLING,
         /** A journal that is retired, or went back, is refused. */
@@ -26,7 +30,7 @@ final class Violation extends AssertionError {
         /** A member asserts its own invariants. */
         INVARIANT,
         MEMORY,
-        /** A proposal gets at most one reply, and BUSY only from a full member. */
+        /** A proposal gets at most one reply, and BUSY only from a full or barred member. */
         REPLIES,
         LINKING,
         PROGRESS
