@@ -87,6 +87,10 @@ public final class InstanceSet {
 
     /** The first run that ends at or above the number, or the number of runs. */
     private int runFrom(long number) {
+        if (number > highest()) {
+            // most sets are built in ascending order
+            return runs;
+        }
         int found = Arrays.binarySearch(bounds, 0, 2 * runs, number);
         return (found < 0 ? -found - 1 : found) / 2;
     }
