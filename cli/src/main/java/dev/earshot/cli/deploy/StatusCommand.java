@@ -11,6 +11,7 @@ import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.wire.Greeting;
 import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.MemberCondition;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Wire;
 import java.nio.file.Path;
@@ -101,6 +102,10 @@ public final class StatusCommand extends Question {
                     remarks.append("p" + p + " is learning the results from before it lost its journal;"
                             + " do not replace another disk yet\n");
                 }
+                if (contact.status().get().cannotLearn()) {
+                    remarks.append("p" + p + " cannot learn the results from before it lost its journal, since the"
+                            + " algorithm tells none; save them before you replace another disk\n");
+                }
                 long floor = contact.status().get().floor();
                 if (floor > Wire.LAST_INSTANCE - InstanceSet.ROOM) {
                     barred = true;
@@ -169,6 +174,7 @@ public final class StatusCommand extends Question {
         data.put("instance", it.highest());
         data.put("floor", it.floor());
         data.put("learning", it.isLearning());
+        data.put("cannotLearn", it.cannotLearn());
         data.put("undecided", it.undecided());
         data.put("round", it.round() < 0 ? null : it.round() + 1);
         data.put("live", it.live());
@@ -180,6 +186,10 @@ public final class StatusCommand extends Question {
                 it.peers().stream()
                         .map(peer -> peer.silentMillis() < 0 ? null : peer.silentMillis())
                         .toList());
-        data.put("cluster", it.peers().stream().map(MemberStatus.Peer::hint).toList());
+        data.put(
+                "cluster",
+                it.peers().stream()
+                        .map(peer -> peer.hint().replace(MemberCondition.CANNOT_LEARN, ""))
+                        .toList());
     }
 }

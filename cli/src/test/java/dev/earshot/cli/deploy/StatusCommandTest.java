@@ -132,4 +132,17 @@ class StatusCommandTest {
         assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
         assertThat(answer.text()).endsWith("\np2 does not hear p0, p1\n");
     }
+
+    @Test
+    void a_member_that_cannot_learn_results_is_named_and_counts_as_healthy() {
+        var peers = List.of(new MemberStatus.Peer(0, "up; cannot learn results"), new MemberStatus.Peer(10, "up"));
+        var replaced = new MemberStatus(true, 0, 0, 0, 0, -1, -1, 0, 0, peers);
+
+        Answer answer = status(new Contact(Optional.of(replaced), "", false), up(10, 0));
+
+        assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
+        assertThat(answer.text())
+                .endsWith("p0 cannot learn the results from before it lost its journal, since the algorithm tells none;"
+                        + " save them before you replace another disk\n");
+    }
 }

@@ -90,6 +90,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private final ObjLongConsumer<Reply> told;
     private boolean admitted;
+    private boolean isBarred;
 
     private PidSet suspected = PidSet.empty();
     /** The most live instances that the journal had in one group. */
@@ -243,10 +244,16 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
      */
     void admit(InstanceBar except, InstanceSet cover) {
         admitted = true;
+        isBarred = except.numbers().runs() > 0;
         histories.admit(except, cover);
         List.copyOf(undecided.values()).forEach(this::start);
         earlyReads.forEach(Runnable::run);
         earlyReads.clear();
+    }
+
+    /** Whether it is barred from instances whose results no peer may tell it. */
+    boolean cannotLearn() {
+        return isBarred && !tells;
     }
 
     boolean isAdmitted() {

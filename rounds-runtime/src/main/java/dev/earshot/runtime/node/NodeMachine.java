@@ -342,9 +342,14 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 refused(),
                 dropped(),
                 IntStream.range(0, context.n())
-                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, time), "-"))
+                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, time), hint(q, "-")))
                         .toList());
         return isLearning() ? MemberCondition.LEARNING.shownIn(status, self) : status;
+    }
+
+    /** The hint of the status about a process, of which the carrier believes this. */
+    String hint(int process, String believed) {
+        return process == self && groups.cannotLearn() ? believed + MemberCondition.CANNOT_LEARN : believed;
     }
 
     /** Whether a peer may still be able to tell it the result of an instance from which it is barred. */

@@ -88,7 +88,8 @@ final class Telemetry {
                 refused.getAsLong(),
                 dropped.getAsLong(),
                 IntStream.range(0, context.n())
-                        .mapToObj(q -> new MemberStatus.Peer(own.peers().get(q).silentMillis(), carrier.hint(q)))
+                        .mapToObj(q -> new MemberStatus.Peer(
+                                own.peers().get(q).silentMillis(), machine.hint(q, carrier.hint(q))))
                         .toList());
     }
 }

@@ -19,6 +19,9 @@ public enum MemberCondition {
     /** It has waited for its disk for seconds. */
     DISK_HUNG(-3);
 
+    /** A member that cannot learn is ready all the same, so it says that at the end of its hint about itself. */
+    public static final String CANNOT_LEARN = "; cannot learn results";
+
     private final long code;
 
     MemberCondition(long code) {

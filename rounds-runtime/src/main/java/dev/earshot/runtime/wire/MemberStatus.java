@@ -33,7 +33,8 @@ public record MemberStatus(
      * @param silentMillis since it last heard from it; -1 if the two have not accepted each other. For the member
      *     itself it is 0, or negative while it {@linkplain MemberStatus#isLearning learns} or
      *     {@linkplain MemberStatus#isDiskHung waits for its disk}.
-     * @param hint what the cluster believes of it
+     * @param hint what the cluster believes of it; for the member itself, also whether it
+     *     {@linkplain MemberStatus#cannotLearn cannot learn}
      */
     public record Peer(long silentMillis, String hint) {}
 
@@ -62,5 +63,15 @@ public record MemberStatus(
      */
     public boolean isDiskHung() {
         return MemberCondition.DISK_HUNG.isShownIn(this);
+    }
+
+    /**
+     * Whether it has lost a journal, and will never have the results from before, since its algorithm takes no result from
+     * a single peer. It can be ready all the same. Those results are gone once all disks were replaced.
+     *
+     * @since 0.8.0
+     */
+    public boolean cannotLearn() {
+        return peers.stream().anyMatch(peer -> peer.hint().endsWith(MemberCondition.CANNOT_LEARN));
     }
 }

@@ -186,6 +186,7 @@ class ReplacedDiskTest {
         group.lost = mail -> false;
         awaitReady(0);
         assertThat(group.get(0).results()).hasSize(3);
+        assertThat(group.get(0).status().cannotLearn()).isFalse();
         assertThat(group.notices)
                 .contains("p0 has fetched the results that its peers retain for the instances that it skips");
     }
@@ -263,6 +264,8 @@ class ReplacedDiskTest {
         awaitReady(0);
 
         assertThat(group.get(0).results()).isEmpty();
+        assertThat(group.get(0).status().cannotLearn()).isTrue();
+        assertThat(group.get(1).status().cannotLearn()).isFalse();
         assertThat(group.lostAt(0)).hasToString("up to 1");
         assertThat(group.decide(1, 8)).startsWith(Reply.Kind.ABSENT);
         assertThat(group.notices)
