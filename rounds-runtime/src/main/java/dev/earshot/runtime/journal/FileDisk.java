@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.earshot.runtime.core.RefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -148,6 +149,9 @@ public final class FileDisk implements Disk {
 
     /** The message of a denied access is only the path. */
     static String reason(IOException e) {
+        if (e instanceof ClosedByInterruptException) {
+            return "its thread was interrupted during the access";
+        }
         return e instanceof AccessDeniedException ? "no permission for " + e.getMessage() : e.getMessage();
     }
 

@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A disk of which other threads can ask whether it hangs.
+ * A disk of which other threads can ask whether it hangs. It also hides the interrupt flag from the disk, since that
+ * flag closes a file channel for good.
  *
  * @hidden
  */
@@ -19,6 +20,7 @@ public final class WatchedDisk implements Disk {
     private final Disk disk;
     private volatile long since;
     private volatile boolean busy;
+    private boolean wasInterrupted;
 
     public WatchedDisk(Disk disk) {
         this.disk = disk;
@@ -33,6 +35,14 @@ public final class WatchedDisk implements Disk {
     private void begin() {
         since = System.nanoTime();
         busy = true;
+        wasInterrupted = Thread.interrupted();
+    }
+
+    private void end() {
+        busy = false;
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
@@ -41,7 +51,7 @@ public final class WatchedDisk implements Disk {
         try {
             return disk.read();
         } finally {
-            busy = false;
+            end();
         }
     }
 
@@ -51,7 +61,7 @@ public final class WatchedDisk implements Disk {
         try {
             disk.write(offset, sectors);
         } finally {
-            busy = false;
+            end();
         }
     }
 
@@ -61,7 +71,7 @@ public final class WatchedDisk implements Disk {
         try {
             disk.replace(sectors, size);
         } finally {
-            busy = false;
+            end();
         }
     }
 

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * One process of a group whose others run elsewhere. What it has promised survives a crash: it goes on where its
- * journal ends. Thread-safe. Its stages are completed on its own thread, which must not be blocked.
+ * journal ends. Thread-safe. Its stages are completed on its own thread, which must not be blocked. An interrupt flag
+ * that a callback leaves there is ignored.
  *
  * <p>Those who use the group number its instances, from 1 and roughly in order. Each process takes part in an instance
  * once, with the first input that it is given for it.

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * The one thread that touches the state of a member. Other threads hand it tasks. Any exception on it stops the member.
+ * An interrupt does not: users' callbacks run here, and may leave the flag set.
  */
 final class MemberThread {
     /** The work around the tasks. A turn runs all tasks that are waiting. */
@@ -53,6 +54,7 @@ final class MemberThread {
         }
         try {
             cancel();
+            clearInterrupt();
             turns.release(failure);
         } finally {
             if (failure == null) {
@@ -71,8 +73,8 @@ final class MemberThread {
     }
 
     /** Gives the time of the next turn. */
-    private long turn(Turns turns, long due) throws InterruptedException {
-        Runnable first = tasks.poll(due - System.nanoTime(), TimeUnit.NANOSECONDS);
+    private long turn(Turns turns, long due) {
+        Runnable first = awaitTask(due);
         turns.begin();
         if (first != null) {
             first.run();
@@ -80,7 +82,22 @@ final class MemberThread {
         for (int left = tasks.size(); left > 0; left--) {
             tasks.remove().run();
         }
+        clearInterrupt();
         return turns.finish();
+    }
+
+    /** Returns null if none has come. */
+    private Runnable awaitTask(long due) {
+        try {
+            return tasks.poll(due - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException ignored) {
+            return null;
+        }
+    }
+
+    /** Call this after a user's code has run on the member's thread, so that the carrier and other callbacks see no flag. */
+    static void clearInterrupt() {
+        var unused = Thread.interrupted();
     }
 
     boolean isStopping() {

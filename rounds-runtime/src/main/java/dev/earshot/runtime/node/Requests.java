@@ -98,6 +98,7 @@ final class Requests {
                 case ABSENT -> future.completeExceptionally(new NoResultException(instance));
                 case BUSY -> future.completeExceptionally(reply.isUnanswered() ? Unanswered.failure(instance) : busy());
             }
+            MemberThread.clearInterrupt();
         }));
     }
 
@@ -115,6 +116,7 @@ final class Requests {
             } else {
                 future.complete(Optional.ofNullable(state.result()));
             }
+            MemberThread.clearInterrupt();
         }));
     }
 

@@ -592,4 +592,39 @@ class MemberTest {
             strangers.forEach(Connection::drop);
         }
     }
+
+    @Test
+    void an_interrupt_flag_that_a_callback_leaves_stops_no_member() throws IOException {
+        file("");
+        start(0, builder(0).joining(instance -> {
+            Thread.currentThread().interrupt();
+            return "joined";
+        }));
+        var flagged = members.get(0)
+                .propose(1, "a")
+                .thenRun(() -> Thread.currentThread().interrupt());
+        start(1, 2);
+
+        List.of(1, 2).forEach(p -> members.get(p).propose(1, "a"));
+        get(members.get(1).propose(2, "b"));
+        until(0, it -> flagged.toCompletableFuture().isDone());
+
+        assertThat(decide(3, "c")).isNotNull();
+        assertThat(members.get(0).stopped().toCompletableFuture()).isNotDone();
+    }
+
+    @Test
+    void a_read_that_no_peer_answers_fails_with_advice() throws IOException {
+        file("");
+        start(0, 1, 2);
+        decide(1, "a");
+
+        stop(1);
+        stop(2);
+
+        assertThatThrownBy(() -> get(members.get(0).read(2)))
+                .isInstanceOf(RejectedExecutionException.class)
+                .hasMessage("too few members have answered to tell whether instance 2 is decided; try again, here or at"
+                        + " another member");
+    }
 }
