@@ -79,7 +79,7 @@ public final class CircuitSolver implements AutoCloseable {
 
     /** Values that satisfy the circuit's requirements and all goals; empty if there are none, or the solver gives up. */
     public Optional<Assignment> solve(List<Proposition> goals) {
-        if (spent >= units || z3.isCancelled()) {
+        if (spent >= units || z3.isCancelled() || z3.isAbandoned(context)) {
             hasGivenUp = true;
             return Optional.empty();
         }

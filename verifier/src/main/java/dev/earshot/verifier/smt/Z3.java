@@ -166,6 +166,15 @@ final class Z3 {
         meter.accept(units);
     }
 
+    void abandon(Context context) {
+        abandoned.add(context);
+    }
+
+    /** Whether a thread that was left behind may still work in the context. Z3 forbids a second thread there. */
+    boolean isAbandoned(Context context) {
+        return abandoned.contains(context);
+    }
+
     boolean isCancelled() {
         return cancelled;
     }
@@ -189,6 +198,9 @@ final class Z3 {
 
     /** The same, where these propositions are true for this check alone. */
     Check check(Context context, Solver solver, Params params, long units, BoolExpr[] assumed) {
+        if (isAbandoned(context)) {
+            return unknown("the solver is still at work on a check that was abandoned", 0);
+        }
         long millis = Math.max(least.toMillis(), units / pace);
         params.add("ctrl_c", false);
         params.add("rlimit", (int) units);
@@ -217,7 +229,7 @@ final class Z3 {
             return unknown("the solver failed: " + e.getMessage(), 0);
         }
         if (status.isEmpty()) {
-            abandoned.add(context);
+            abandon(context);
             stoppedByClock.incrementAndGet();
             return unknown("the solver did not return after " + millis / 1_000 + " s and was abandoned", 0);
         }

@@ -146,4 +146,17 @@ class Z3Test {
             cancelled.close(context);
         }
     }
+
+    @Test
+    void a_context_whose_solver_was_abandoned_is_not_asked_again() {
+        Z3 z3 = new Z3();
+        try (Context context = z3.opened()) {
+            Solver solver = pigeons(context, 2);
+            z3.abandon(context);
+
+            assertThat(z3.check(context, solver, context.mkParams(), 30_000))
+                    .isEqualTo(new Check(
+                            Check.Verdict.UNKNOWN, 0, "the solver is still at work on a check that was abandoned"));
+        }
+    }
 }
