@@ -7,12 +7,14 @@ import dev.earshot.cli.log.resp.RespRequestReader.Request;
 import dev.earshot.log.LogException;
 import dev.earshot.log.ReplicatedLog;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.redis.RedisCodecException;
+import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -573,7 +575,10 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         if (channel.isInputShutdown()) {
             channel.close();
         } else {
-            channel.shutdownOutput();
+            SslHandler tls = channel.pipeline().get(SslHandler.class);
+            // without close_notify, a client takes the end for a truncation
+            ChannelFuture notified = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+            notified.addListener(sent -> channel.shutdownOutput());
             channel.eventLoop().schedule(this::abort, LINGER_SECONDS, TimeUnit.SECONDS);
         }
     }

@@ -10,8 +10,11 @@ import dev.earshot.runtime.tls.TestAuthority;
 import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -467,5 +470,37 @@ class RespServerTest {
         assertThat(new RespAccessPolicy(any, tls, "secret").toString()).doesNotContain("secret");
         assertThatThrownBy(() -> new RespAccessPolicy(any, tls, null))
                 .hasMessageEndingWith("; add --password-file or EARSHOT_PASSWORD");
+    }
+
+    @Test
+    @Tag("medium")
+    void after_quit_a_tls_connection_ends_with_close_notify(@TempDir Path folder) throws IOException {
+        Path key = folder.resolve("p0.key");
+        KeyFiles files = new KeyFiles(folder.resolve("ca.crt"), folder.resolve("p0.crt"), Optional.of(key), "");
+        new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
+        var access = new RespAccessPolicy(RespTestCluster.FREE, RespAccessPolicy.tls(files.certificate(), key), null);
+        RespServer server = served.own(new RespServer(served.service(0), access));
+        var trusting = (JdkSslContext) SslContextBuilder.forClient()
+                .trustManager(files.authority().toFile())
+                .build();
+        // the JDK's client tolerates a missing close_notify, but reads up to the end of the socket only without one
+        Socket strict = new Socket(RespTestCluster.FREE.getAddress(), server.port()) {
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return new FilterInputStream(super.getInputStream()) {
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        int count = super.read(bytes, offset, length);
+                        assertThat(count).as("bytes before close_notify").isNotNegative();
+                        return count;
+                    }
+                };
+            }
+        };
+
+        try (RawRespClient wire = new RawRespClient(
+                trusting.context().getSocketFactory().createSocket(strict, "127.0.0.1", server.port(), true))) {
+            assertThat(wire.send("QUIT\r\n").rest()).isEqualTo("+OK\r\n");
+        }
     }
 }
