@@ -64,6 +64,11 @@ final class LargeTransferLimiter {
         return budget - budget / 4 - inOrder.room - overtaking.room;
     }
 
+    /** A larger reply would exceed the budget by itself, or with the little that idle connections hold. */
+    long largestReply() {
+        return budget - budget / 64;
+    }
+
     /** A second has passed. */
     void tick() {
         second++;

@@ -85,6 +85,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
     private final LargeTransferLimiter.Turn turn;
     private final ClientPace pace;
     private final int share;
+    private final long largestReply;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
 
@@ -119,6 +120,7 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
             LongConsumer growth) {
         this.turn = turns.new Turn(() -> channel.eventLoop().execute(this::granted));
         this.share = turns.share;
+        this.largestReply = Math.min(REPLY_BYTES, turns.largestReply());
         this.answers = answers;
         this.channel = channel;
         this.service = service;
@@ -538,9 +540,8 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
             queuedWords -= next.words();
             last = next.step() instanceof RespRequestAction.Last;
             RespReply reply = next.step().replyFrom(replies);
-            if (reply.size() > REPLY_BYTES) {
-                reply = RespReply.error(
-                        "ERR the reply has " + reply.size() + " bytes, and the limit is 16 MiB; ask for fewer keys");
+            if (reply.size() > largestReply) {
+                reply = tooLarge(reply);
                 last = true;
                 dropRequests();
             } else if (client.speaksResp3()) {
@@ -552,7 +553,18 @@ final class RespConnectionHandler extends ChannelInboundHandlerAdapter {
         write(out, last);
     }
 
+    private RespReply tooLarge(RespReply reply) {
+        String limit = reply.size() > REPLY_BYTES
+                ? "16 MiB; ask for fewer keys"
+                : largestReply + " bytes with this heap; ask for fewer keys, or give the member a larger heap";
+        return RespReply.error("ERR the reply has " + reply.size() + " bytes, and the limit is " + limit);
+    }
+
     private void write(ByteBuf out, boolean last) {
+        if (out.capacity() > largestReply) {
+            // a buffer grows in steps of up to 4 MiB, and counts in the budget as a whole
+            out.capacity(out.writerIndex());
+        }
         int size = out.capacity();
         unsent += size;
         pace.written(out.readableBytes());

@@ -242,6 +242,19 @@ class RespServerTest {
     }
 
     @Test
+    void a_reply_arrives_if_it_fits_the_budget_and_is_otherwise_an_error() throws IOException {
+        RawRespClient wire = served.connect(
+                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 128_000))));
+        String value = "v".repeat(10_000);
+        assertThat(wire.ask("SET a " + value)).containsExactly("+OK");
+
+        assertThat(wire.ask("MGET" + " a".repeat(12))).containsExactly("*12" + (" $10000 " + value).repeat(12));
+        assertThat(wire.ask("MGET" + " a".repeat(13)))
+                .containsExactly("-ERR the reply has 130135 bytes, and the limit is 126000 bytes with this heap;"
+                        + " ask for fewer keys, or give the member a larger heap");
+    }
+
+    @Test
     void names_count_in_the_budget() throws IOException {
         RawRespClient wire = served.connect(
                 served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 9000))));
