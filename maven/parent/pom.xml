@@ -27,7 +27,7 @@
     <jmh.version>1.37</jmh.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- 10.28.0 drops rows of a list that grows (preactjs/preact#4975) -->
     <preact.version>10.27.2</preact.version>
