@@ -115,9 +115,6 @@ class AkkaProjectTest {
 
         cutAtP2(ports.get(0));
         awaitDecisions(0, 1);
-        assertThat(statusOfLook(2, holders.size()))
-                .as("a seat booked beyond the partition")
-                .isEqualTo(503);
         cutAtP2(-ports.get(0));
         cutAtP2(-ports.get(1));
         awaitDecisions(0, 1, 2);
@@ -248,12 +245,6 @@ class AkkaProjectTest {
         return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenApply(
                         it -> it.statusCode() + " " + it.body().strip().replace("seat " + seat + " belongs to ", ""));
-    }
-
-    private int statusOfLook(int p, int seat) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(addresses(p).get(starts[p] - 1) + seat));
-        return http.send(request.build(), HttpResponse.BodyHandlers.discarding())
-                .statusCode();
     }
 
     /** At each of these nodes a lone claim wins, one of their rival claims wins, and no seat changes its holder. */

@@ -38,9 +38,13 @@ class SeatsTest {
 
     @BeforeAll
     static void start() {
-        var addresses = Stream.generate(CompletableFuture<URI>::new).limit(3).toList();
-        Behavior<Void> three = Behaviors.setup(context -> {
-            for (int p = 0; p < 3; p++) {
+        start(3);
+    }
+
+    private static void start(int running) {
+        var addresses = Stream.generate(CompletableFuture<URI>::new).limit(running).toList();
+        Behavior<Void> guardian = Behaviors.setup(context -> {
+            for (int p = 0; p < running; p++) {
                 var algorithm = MemberBehavior.of(@protocol@<String>::new);
                 context.spawn(Seats.create(algorithm, 3, p, 0, addresses.get(p)::complete), "p" + p);
             }
@@ -52,7 +56,7 @@ class SeatsTest {
                 "claim-timeout", "2m",
                 "earshot.member.nodes", List.of(),
                 "earshot.member.journal", journals.toString());
-        system = ActorSystem.create(three, "test", ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()));
+        system = ActorSystem.create(guardian, "test", ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()));
         nodes = addresses.stream().map(it -> it.orTimeout(2, TimeUnit.MINUTES).join()).toList();
     }
 
@@ -105,6 +109,19 @@ class SeatsTest {
         assertEquals("404 seat 40 has no known holder", send(request(0, 40)).join());
         assertEquals("200 seat 40 belongs to alice", claim(1, 40, "alice").join());
         assertEquals("200 seat 40 belongs to alice", send(request(1, 40)).join());
+    }
+
+    @Test
+    void a_node_that_reaches_no_other_calls_no_seat_free() {
+        assertEquals("200 seat 41 belongs to alice", claim(0, 41, "alice").join());
+        stop();
+        start(1);
+        try {
+            assertEquals("503 ask again here or at another node", send(request(0, 42)).join());
+        } finally {
+            stop();
+            start();
+        }
     }
 
     @Test
