@@ -2,11 +2,13 @@ package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.LookupMessage;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -324,5 +326,27 @@ class LostAndWrongResultsTest {
         replaceDisk(2);
 
         assertThat(readNow(0, 1)).isEqualTo(InstanceState.decided(7));
+    }
+
+    /** Unlike time, this measure of work does not depend on the machine. */
+    private static long bytesAllocatedBy(Runnable work) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Tag("medium")
+    @Test
+    void learning_results_costs_less_than_deciding_them_did() {
+        group.results = 2 * 32_768;
+        group.mostInstances = 4096;
+        group.start(0, 1, 2);
+
+        long deciding = bytesAllocatedBy(() -> decideAll(1, 32_768, 0, 1, 2));
+        long learning = bytesAllocatedBy(() -> replaceDisk(2));
+
+        assertThat(group.get(2).results().size()).isEqualTo(32_768);
+        assertThat(learning).isLessThan(deciding);
     }
 }
