@@ -21,6 +21,7 @@ import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -66,6 +67,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final NodeSettings settings;
     private final ProcessContext<P> context;
     private final IntFunction<Journal<P>> journals;
+    private final IntFunction<ResultStore> stores;
     private final FrameOutbox outbox;
     private final SharedInputs shared;
     private final OrphanedInstances orphans;
@@ -88,6 +90,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private final ObjLongConsumer<Reply> told;
     private boolean admitted;
+    private boolean isBarred;
 
     private PidSet suspected = PidSet.empty();
     /** The most live instances that the journal had in one group. */
@@ -102,6 +105,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             NodeSettings settings,
             ProcessContext<P> context,
             IntFunction<Journal<P>> journals,
+            IntFunction<ResultStore> stores,
             FrameOutbox outbox,
             Probe<P> probe,
             Notices notices,
@@ -114,6 +118,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.settings = settings;
         this.context = context;
         this.journals = journals;
+        this.stores = stores;
         this.outbox = outbox;
         PidSet peers = PidSet.all(context.n()).without(context.self());
         this.shared = new SharedInputs(peers, outbox::add);
@@ -131,7 +136,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             histories.learnMissed();
         }
         this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
-        this.reads = new DecisionReads(tells, lookups, histories, this);
+        this.reads = new DecisionReads(
+                context.n(), tells, () -> needsMajority && !blueprint.minorityMayDecide(), lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
@@ -164,10 +170,14 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private MemberMachine<P> machine(int group) {
         MemberMachine<P> machine = machines.get(group);
         if (machine == null) {
+            InstanceSet barred = histories.of(group).barred();
+            ResultStore results = stores.apply(group);
+            results.bar(instance -> barred.contains(instance, instance));
             MemberMachine.Builder<P> builder = MemberMachine.builder(context, (to, batch) -> send(to, group, batch))
                     .limits(mostLive(), share(count, settings.results()))
                     .seed(seed + group)
                     .journal(journals.apply(group))
+                    .results(results)
                     .joining(joining == null ? Joining.whenTold() : (member, instance, time) -> join(group, instance))
                     .noticesEvery(NOTICE);
             machine = (faults == null ? builder : builder.faults(faults)).build();
@@ -212,6 +222,11 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         }
     }
 
+    /** Makes the machine of a group, which tells the bar to its store of results. */
+    void prepare(int group) {
+        machine(group);
+    }
+
     void recover(int group, Recovered kept) {
         histories.recover(group, kept);
         recovered = Math.max(recovered, kept.live().size());
@@ -229,10 +244,16 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
      */
     void admit(InstanceBar except, InstanceSet cover) {
         admitted = true;
+        isBarred = except.numbers().runs() > 0;
         histories.admit(except, cover);
         List.copyOf(undecided.values()).forEach(this::start);
         earlyReads.forEach(Runnable::run);
         earlyReads.clear();
+    }
+
+    /** Whether it is barred from instances whose results no peer may tell it. */
+    boolean cannotLearn() {
+        return isBarred && !tells;
     }
 
     boolean isAdmitted() {
@@ -286,21 +307,25 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** Answers a proposal in an instance that cannot start. If that is barred, a peer may have the result. */
     private void answerUsed(InstanceId name, Consumer<Reply> asker) {
         // the peers may have decided it even after this member had counted it as lost
-        if (histories.of(name.group()).barred().contains(name.instance(), name.instance())
-                && lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
-            reads.read(name, now, state -> answerFromMemory(name, state.result(), asker));
+        if (!histories.of(name.group()).barred().contains(name.instance(), name.instance())) {
+            answerFromMemory(name, InstanceState.of(InstanceState.Kind.GONE), asker);
+        } else if (lookups.size() < LOOKUPS_PER_PLACE * settings.mostInstances()) {
+            reads.read(name, now, state -> answerFromMemory(name, state, asker));
         } else {
-            answerFromMemory(name, null, asker);
+            answerFromMemory(name, InstanceState.of(InstanceState.Kind.UNANSWERED), asker);
         }
     }
 
-    /** @param read the result that a lookup has found; null if there is none */
-    private void answerFromMemory(InstanceId name, Object read, Consumer<Reply> asker) {
+    /** @param read what the peers have of the instance */
+    private void answerFromMemory(InstanceId name, InstanceState read, Consumer<Reply> asker) {
         // a result that is not kept yet is among the undecided
         UndecidedInstance<P> it = undecided.get(name);
-        Object result = read != null ? read : machine(name.group()).result(name.instance());
+        Object result =
+                read.result() != null ? read.result() : machine(name.group()).result(name.instance());
         if (it != null) {
             it.ask(asker);
+        } else if (result == null && read.kind() == InstanceState.Kind.UNANSWERED) {
+            asker.accept(Reply.unanswered(name.group(), name.instance()));
         } else if (result == null) {
             asker.accept(new Reply(name.group(), name.instance(), Reply.Kind.ABSENT, 0, null));
         } else {
@@ -310,7 +335,11 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     void read(InstanceId name, Consumer<InstanceState> reader) {
-        if (isAdmitted()) {
+        UndecidedInstance<P> open = undecided.get(name);
+        if (isAdmitted() && open != null && machine(name.group()).result(name.instance()) != null) {
+            // the result leaves when this turn ends, and may have been reported before a restart
+            open.ask(reply -> reader.accept(InstanceState.decided(context.copyOfResult(reply.value()))));
+        } else if (isAdmitted()) {
             reads.read(
                     name,
                     now,

@@ -96,8 +96,9 @@ final class Requests {
                 case OUTPUT, LEARNED -> future.complete(reply.value());
                 case FAILED -> future.completeExceptionally(ProcessFailure.reported((String) reply.value(), false));
                 case ABSENT -> future.completeExceptionally(new NoResultException(instance));
-                case BUSY -> future.completeExceptionally(busy());
+                case BUSY -> future.completeExceptionally(reply.isUnanswered() ? Unanswered.failure(instance) : busy());
             }
+            MemberThread.clearInterrupt();
         }));
     }
 
@@ -110,9 +111,12 @@ final class Requests {
             proposals.release();
             if (state.kind() == InstanceState.Kind.GONE) {
                 future.completeExceptionally(new NoResultException(instance));
+            } else if (state.kind() == InstanceState.Kind.UNANSWERED) {
+                future.completeExceptionally(Unanswered.failure(instance));
             } else {
                 future.complete(Optional.ofNullable(state.result()));
             }
+            MemberThread.clearInterrupt();
         }));
     }
 

@@ -10,8 +10,11 @@ import dev.earshot.runtime.tls.TestAuthority;
 import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -236,6 +239,19 @@ class RespServerTest {
 
         assertThat(wire.ask("SET a 1", "WATCH a", "MULTI", "SET b 1", "EXEC", "DBSIZE", "SET c 1", "DEL a b c"))
                 .endsWith(":1", "-OOM command not allowed when used memory > 'maxmemory'.", ":1");
+    }
+
+    @Test
+    void a_reply_arrives_if_it_fits_the_budget_and_is_otherwise_an_error() throws IOException {
+        RawRespClient wire = served.connect(
+                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 128_000))));
+        String value = "v".repeat(10_000);
+        assertThat(wire.ask("SET a " + value)).containsExactly("+OK");
+
+        assertThat(wire.ask("MGET" + " a".repeat(12))).containsExactly("*12" + (" $10000 " + value).repeat(12));
+        assertThat(wire.ask("MGET" + " a".repeat(13)))
+                .containsExactly("-ERR the reply has 130135 bytes, and the limit is 126000 bytes with this heap;"
+                        + " ask for fewer keys, or give the member a larger heap");
     }
 
     @Test
@@ -467,5 +483,37 @@ class RespServerTest {
         assertThat(new RespAccessPolicy(any, tls, "secret").toString()).doesNotContain("secret");
         assertThatThrownBy(() -> new RespAccessPolicy(any, tls, null))
                 .hasMessageEndingWith("; add --password-file or EARSHOT_PASSWORD");
+    }
+
+    @Test
+    @Tag("medium")
+    void after_quit_a_tls_connection_ends_with_close_notify(@TempDir Path folder) throws IOException {
+        Path key = folder.resolve("p0.key");
+        KeyFiles files = new KeyFiles(folder.resolve("ca.crt"), folder.resolve("p0.crt"), Optional.of(key), "");
+        new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
+        var access = new RespAccessPolicy(RespTestCluster.FREE, RespAccessPolicy.tls(files.certificate(), key), null);
+        RespServer server = served.own(new RespServer(served.service(0), access));
+        var trusting = (JdkSslContext) SslContextBuilder.forClient()
+                .trustManager(files.authority().toFile())
+                .build();
+        // the JDK's client tolerates a missing close_notify, but reads up to the end of the socket only without one
+        Socket strict = new Socket(RespTestCluster.FREE.getAddress(), server.port()) {
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return new FilterInputStream(super.getInputStream()) {
+                    @Override
+                    public int read(byte[] bytes, int offset, int length) throws IOException {
+                        int count = super.read(bytes, offset, length);
+                        assertThat(count).as("bytes before close_notify").isNotNegative();
+                        return count;
+                    }
+                };
+            }
+        };
+
+        try (RawRespClient wire = new RawRespClient(
+                trusting.context().getSocketFactory().createSocket(strict, "127.0.0.1", server.port(), true))) {
+            assertThat(wire.send("QUIT\r\n").rest()).isEqualTo("+OK\r\n");
+        }
     }
 }
