@@ -183,7 +183,7 @@ class FlowControlTest {
     @CsvSource({"0.8, compute: 4ms, 0.8", "0.8, bandwidth: 100/s, 0.5", "0.7, bandwidth: 100/s, 0.8"})
     void a_group_that_is_offered_too_much_keeps_most_of_its_capacity(String rules, String bottleneck, double share) {
         Setting setting = setting("LastVoting", 5, "delay: 1ms", bottleneck, "pause: p0@20s..22s", "rules: " + rules);
-        double capacity = LoadedGroup.capacity(setting("LastVoting", 5, "delay: 1ms", bottleneck));
+        double capacity = LoadedGroup.capacity(setting("LastVoting", 5, "delay: 1ms", bottleneck, "rules: " + rules));
         LoadedGroup<?> group = LoadedGroup.of(setting);
 
         group.load(3 * capacity);

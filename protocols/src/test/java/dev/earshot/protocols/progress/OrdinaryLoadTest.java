@@ -50,12 +50,12 @@ class OrdinaryLoadTest {
         LoadedGroup<?> group =
                 LoadedGroup.of(setting("LastVoting", 3, "delay: 1ms", "compute: 500us", "rules: " + rules));
         IntStream.range(0, 1000).forEach(any -> group.propose());
-        group.runUntil(() -> group.open() == 0, 60);
+        group.runUntil(() -> group.undecided() == 0, 60);
         return group.now();
     }
 
     @Test
-    void a_burst_takes_no_longer_than_without_flow_control() {
+    void a_burst_is_decided_no_later_than_without_flow_control() {
         assertThat(secondsOfBurst("0.8")).isLessThan(1.1 * secondsOfBurst("0.8 - flow-control"));
     }
 
@@ -100,5 +100,17 @@ class OrdinaryLoadTest {
                         .hasSize(200);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"31", "4000"})
+    void a_pause_does_not_lengthen_the_timeouts_of_later_instances(int later) {
+        LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 3, "delay: 5ms", "pause: p0@8ms..30s"));
+        IntStream.range(0, 3).forEach(any -> group.propose());
+        group.runUntil(later);
+
+        IntStream.range(0, 3).forEach(any -> group.propose());
+
+        assertThat(group.runUntil(() -> group.open() == 0, later + 4)).isTrue();
     }
 }

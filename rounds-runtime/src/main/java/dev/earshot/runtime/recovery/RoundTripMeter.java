@@ -20,6 +20,9 @@ final class RoundTripMeter {
     /** A shorter sample lowers the estimate by this part of the difference. A longer one replaces it. */
     private static final int DECAY = 4;
 
+    /** A sample below this part of the estimate replaces it too: the queue is gone, as after a pause. */
+    private static final int DRAINED = 16;
+
     private static final class Peer {
         long stampDue = Long.MIN_VALUE;
         /** Its time minus that of the arrival here, until that is echoed. */
@@ -76,7 +79,8 @@ final class RoundTripMeter {
                 && peer.stampDue != Long.MIN_VALUE
                 && sample >= 0
                 && sample <= TimeoutPolicy.LONGEST.toNanos()) {
-            peer.trip = Math.max(sample, peer.trip - (peer.trip - sample) / DECAY);
+            boolean isOutdated = !isFresh(peer, peer.trip, now) || sample < peer.trip / DRAINED;
+            peer.trip = isOutdated ? sample : Math.max(sample, peer.trip - (peer.trip - sample) / DECAY);
             peer.measuredAt = now;
             validUntil = Long.MIN_VALUE;
         }
