@@ -151,7 +151,7 @@ class ProjectClassesTest {
         assertThat(Ran.in(folder, "verify", "Still", "-cp", "classes").err())
                 .isEqualTo(
                         "warning: '" + source + "' is newer than its class in 'classes',"
-                                + " so the result may be about old code; compile it again, or name the algorithm's source file\n");
+                                + " so the result may be about old code; delete the class and compile again, or name the algorithm's source file\n");
     }
 
     @Test

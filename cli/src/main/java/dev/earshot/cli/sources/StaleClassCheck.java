@@ -160,7 +160,9 @@ public final class StaleClassCheck {
         if (isNewer && project.isPresent()) {
             throw new InputException(finding + "; " + remedy(project.get()));
         }
-        warn(finding + ", so the result may be about old code; compile it again, or name the algorithm's source file");
+        warn(
+                finding
+                        + ", so the result may be about old code; delete the class and compile again, or name the algorithm's source file");
     }
 
     /** A file that is moved back from a backup keeps its old time of modification, but not its time of change. */
