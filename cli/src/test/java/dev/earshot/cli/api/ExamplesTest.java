@@ -53,6 +53,7 @@ import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Scenario;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sample;
@@ -242,6 +243,16 @@ class ExamplesTest {
 
         assertThat(byName.name()).isEqualTo(byClass.name());
         assertThat(sample.failure()).isPresent();
+    }
+
+    @Test
+    void a_scenario_is_scripted() {
+        Scenario.of(OneThirdRule<Integer>::new)
+                .inputs(3, 1, 2)
+                .round(Scenario.heard(0, 1, 2), Scenario.heard(1), Scenario.heard())
+                .assertNoOutput(0)
+                .roundsWithoutLoss(2)
+                .assertOutput(0, 1);
     }
 
     @Test

@@ -39,6 +39,8 @@ final class CheckedRun<P extends RoundProcess<?, ?>> {
         if (hasThrown) {
             throw new IllegalStateException("the run cannot go on, since the code threw in round " + rounds.size());
         }
+        // the test may have set fields
+        states.set(rounds.size(), Trace.values(run));
         try {
             run.step(heard);
         } catch (StepException e) {

@@ -2,6 +2,7 @@ package dev.earshot.specs.output;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Set;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,14 @@ public final class Loggers {
     /** Whether the class with this name belongs to SLF4J, which Earshot neither inspects nor copies. */
     public static boolean isOfSlf4j(String name) {
         return name.startsWith("org.slf4j.");
+    }
+
+    /** Whether the method, as a class file names it, gives the logger for a name or a class. */
+    public static boolean isFactory(String owner, String name, String descriptor) {
+        return name.equals("getLogger")
+                && Set.of("org/slf4j/LoggerFactory", "java/lang/System", "java/util/logging/Logger")
+                        .contains(owner)
+                && (descriptor.startsWith("(Ljava/lang/String;)") || descriptor.startsWith("(Ljava/lang/Class;)"));
     }
 
     /** Whether the field is final, and declared as a logger. */

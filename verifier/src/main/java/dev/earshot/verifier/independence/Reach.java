@@ -3,7 +3,7 @@ package dev.earshot.verifier.independence;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.bytecode.library.PrintMethod;
+import dev.earshot.specs.output.Loggers;
 import dev.earshot.verifier.independence.ClassCode.Dynamic;
 import dev.earshot.verifier.independence.ClassCode.Instruction;
 import dev.earshot.verifier.independence.ClassCode.Method;
@@ -356,7 +356,7 @@ final class Reach {
         if (!(code.get(at).operand() instanceof Signature call)) {
             return false;
         }
-        return PrintMethod.of(call.owner(), call.name(), call.descriptor()) == PrintMethod.FACTORY
+        return Loggers.isFactory(call.owner(), call.name(), call.descriptor())
                 || (call.owner().equals("java/lang/Class")
                         && call.name().matches("get(Simple)?Name")
                         && getsLogger(code, at + 1));

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 final class MissingDecision {
     private static final int PHASES = 4;
 
+    record Finding(boolean isNeverReached) {}
+
     private MissingDecision() {}
 
     /** The note, if that follows from the invariants. One run spares nearly every algorithm the solver. */
@@ -48,7 +50,10 @@ final class MissingDecision {
                 context.options.proving(),
                 Set.of(),
                 () -> InvariantSuggestions.ProvedSuggestions.NONE);
-        return adviser.isNeverReached(decision)
+        Finding finding = context.results
+                .of(Finding.class, () -> List.of(context.system, decision, context.options.proving()))
+                .orElse(() -> new Finding(adviser.isNeverReached(decision)));
+        return finding.isNeverReached()
                 ? Optional.of(
                         "no process ever decides, so the claims about decisions say nothing; check that rounds() lists the round that decides, and that its condition can hold")
                 : Optional.empty();

@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PrintValues {
     /** Any string. */
-    public static final Val TEXT =
-            new Val.Clash("a computed string can only be printed or logged; for other uses, take an enum or a record");
+    public static final Val TEXT = new Val.Clash(
+            "a computed string can only be printed or logged; for other uses, take an enum, a record, or index() of a process");
 
     /** A {@link StringBuilder} with any content. */
     public static final Val BUILDER =
