@@ -1,8 +1,5 @@
 package dev.earshot.verifier.bytecode;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.io.PrintStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.DecidingProcess;
@@ -19,6 +16,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +35,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What a refusal advises exists, and can be read. */
 class RefusalAdviceTest {
@@ -69,7 +69,11 @@ class RefusalAdviceTest {
                     Map.Entry.class,
                     IntStream.class,
                     Collectors.class,
-                    Optional.class, Objects.class, PrintStream.class, Logger.class, LoggerFactory.class)
+                    Optional.class,
+                    Objects.class,
+                    PrintStream.class,
+                    Logger.class,
+                    LoggerFactory.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))
             .toList();
 
