@@ -159,6 +159,7 @@ class FlowControlTest {
     @ParameterizedTest
     @ValueSource(strings = {"delay: 300ms", "delay: uniform(200ms, 400ms)", "crash: p0 + p1", "loss: 0.2"})
     void slow_instances_without_queues_are_no_reason_for_a_bound(String condition) {
+        assertThat(mostOpen(8, condition, "rules: 0.7")).isEqualTo(mostOpen(8, condition, "rules: 0.7 - window"));
         assertThat(mostOpen(8, condition, "rules: 0.8"))
                 .isLessThanOrEqualTo(mostOpen(8, condition, "rules: 0.8 - flow-control"));
     }
