@@ -100,7 +100,7 @@ edits() {
   done
 }
 
-# The whole report on each example of docs/proofs.md, with three seeds of the solver.
+# The whole report on each example of docs/prove/proofs.md, with three seeds of the solver.
 proofs() {
   local name seed
   printf '| example | seed 0 | seed 1 | seed 2 |\n|---|--:|--:|--:|\n'

@@ -1,4 +1,4 @@
-# Three members and a client, as described in docs/deployment.md. Each container mounts only its own key.
+# Three members and a client, as described in docs/deploy/deployment.md. Each container mounts only its own key.
 # EARSHOT_LIB is the folder that holds earshot-cli.jar.
 x-earshot: &earshot
   image: eclipse-temurin:17-jre

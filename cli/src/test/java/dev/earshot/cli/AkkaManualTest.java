@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The examples of docs/akka.md, in a system that verifies the serialization of its messages. */
+/** The examples of docs/deploy/akka.md, in a system that verifies the serialization of its messages. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AkkaManualTest {
     private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""

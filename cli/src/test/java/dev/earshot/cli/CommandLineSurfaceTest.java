@@ -38,8 +38,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Scripts written against a release keep working: docs/api.md. The facts of each release were collected by these same
- * tests, run against it, so the commands and the algorithm here stay as they are.
+ * Scripts written against a release keep working: docs/reference/api.md. The facts of each release were collected by
+ * these same tests, run against it, so the commands and the algorithm here stay as they are.
  */
 class CommandLineSurfaceTest {
     private static final Path LISTS = Repository.root().resolve("cli/src/test/api");

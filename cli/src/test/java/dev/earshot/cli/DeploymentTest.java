@@ -287,7 +287,7 @@ class DeploymentTest {
         protocol = FloodMin | policy.synchronous = true
         journal = group.conf | is not a writable folder
         tls {} | earshot certificates makes it
-        tls { | docs/deployment.md shows
+        tls { | docs/deploy/deployment.md shows
         """)
     void a_file_that_is_wrong_gets_one_line_and_nothing_is_written(String line, String message) throws IOException {
         Loopback.write(folder, 2, "protocol = LastVoting\n" + line);

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A table of docs/studies.md with what an experiment in virtual time measured, which is the same on every machine. Of each place
- * the first number is compared, with its interval if it has one; {@code -Dgolden.update=true} writes the one that is measured.
+ * A table of docs/measure/studies.md with what an experiment in virtual time measured, which is the same on every
+ * machine. Of each place the first number is compared, with its interval if it has one; {@code -Dgolden.update=true}
+ * writes the one that is measured.
  */
 final class Figures {
 
@@ -26,7 +27,7 @@ final class Figures {
 
     /** The first table below the heading that names the experiment. */
     Figures(String experiment) {
-        this("studies.md", experiment);
+        this("measure/studies.md", experiment);
     }
 
     Figures(String file, String experiment) {

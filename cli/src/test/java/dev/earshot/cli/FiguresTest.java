@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tables of docs/studies.md say what is measured. A figure does not depend on what else is in the grid, so every CI run
- * measures a part of each table, and the heavy one all of them.
+ * The tables of docs/measure/studies.md say what is measured. A figure does not depend on what else is in the grid, so
+ * every CI run measures a part of each table, and the heavy one all of them.
  */
 class FiguresTest {
     @TempDir
@@ -211,7 +211,7 @@ class FiguresTest {
     @Test
     @Tag("heavy")
     void the_gain_of_a_fast_path_is_that_of_the_page() {
-        Figures table = new Figures("sequences.md", "fast-path");
+        Figures table = new Figures("prove/sequences.md", "fast-path");
         for (JsonNode cell : Figures.cells(folder, "fast-path")) {
             check(table, setting(cell, "protocol"), setting(cell, "inputs"), mean(cell));
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples of docs/proofs.md are proved and run, and their broken twins are not proved. */
+/** The examples of docs/prove/proofs.md are proved and run, and their broken twins are not proved. */
 class FinishedProofsTest {
     @TempDir
     Path folder;
@@ -55,7 +55,7 @@ class FinishedProofsTest {
     /** The rows of the manual's table: the example, a phrase, what replaces it, and the claim whose proof then fails. */
     static Stream<List<String>> twins() throws IOException {
         return Pattern.compile("(?m)^\\| (\\w+) \\|[^|]*\\| `(.*)` \\| `(.*)` \\| (.*) \\|$")
-                .matcher(Files.readString(Repository.root().resolve("docs/proofs.md")))
+                .matcher(Files.readString(Repository.root().resolve("docs/prove/proofs.md")))
                 .results()
                 .map(row -> List.of(row.group(1), row.group(2), row.group(3), row.group(4)));
     }

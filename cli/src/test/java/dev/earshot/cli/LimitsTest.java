@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables of docs/limits.md, and what commands say past a limit. */
+/** The tables of docs/reference/limits.md, and what commands say past a limit. */
 class LimitsTest {
     /** A figure, and in a comment the constant that it states. */
     private static final Pattern FIGURE =
@@ -46,7 +46,7 @@ class LimitsTest {
 
     @Test
     void every_figure_in_the_table_is_that_of_its_constant() throws Exception {
-        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/limits.md")).stream()
+        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/reference/limits.md")).stream()
                 .takeWhile(line -> !line.equals("## Memory and the JVM"))
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| input | limit |"))
                 .toList();

@@ -9,7 +9,7 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.toy.ToyLastVoting;
 import org.junit.jupiter.api.Test;
 
-/** What docs/model.md quotes. */
+/** What docs/reference/model.md quotes. */
 class ModelDocumentTest {
     @Test
     void an_assumption_that_is_a_lambda_is_kept_by_every_sampled_round() {

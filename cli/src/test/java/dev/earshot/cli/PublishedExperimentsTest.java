@@ -107,7 +107,7 @@ class PublishedExperimentsTest {
         assertThat(mean(cells.get(0))).isCloseTo(475, withinPercentage(6));
         assertThat(mean(cells.get(1))).isCloseTo(650, withinPercentage(6));
         assertThat(mean(cells.get(1))).isCloseTo(ongaro(300, 300, 35, 3), withinPercentage(4));
-        assertThat(Repository.root().resolve("docs/studies.md"))
+        assertThat(Repository.root().resolve("docs/measure/studies.md"))
                 .content()
                 .contains(
                         "Earshot gives " + whole(mean(cells.get(0))) + " ms and " + whole(mean(cells.get(1))) + " ms");

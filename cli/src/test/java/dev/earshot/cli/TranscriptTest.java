@@ -92,10 +92,10 @@ class TranscriptTest {
     @Test
     void pages_are_chosen_by_name_and_an_unknown_name_fails() {
         assertThat(pages("")).isEqualTo(Repository.documents());
-        assertThat(pages("model.md,docs/trust.md"))
+        assertThat(pages("model.md,docs/internals/trust.md"))
                 .containsExactly(
-                        Repository.root().resolve("docs/model.md"),
-                        Repository.root().resolve("docs/trust.md"));
+                        Repository.root().resolve("docs/reference/model.md"),
+                        Repository.root().resolve("docs/internals/trust.md"));
         assertThatThrownBy(() -> pages("modle.md")).hasMessageContaining("the pages named modle.md");
     }
 

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What docs/trust.md says guards a link is there. */
+/** What docs/internals/trust.md says guards a link is there. */
 class TrustDocumentTest {
     private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*Test)`");
 
     /** The items of the page, each with its heading as the first line. */
     private static List<String> links() throws IOException {
-        return Stream.of(Files.readString(Repository.root().resolve("docs/trust.md"))
+        return Stream.of(Files.readString(Repository.root().resolve("docs/internals/trust.md"))
                         .split("\n### "))
                 .skip(1)
                 .toList();

@@ -39,7 +39,7 @@ final class ProtocolIndex {
 
             - **rounds** is the number of rounds in a phase.
             - **safe** is `always` if safety holds under any heard-of sets. Otherwise it gives the class of the algorithm and the
-              communication predicates that it assumes. [The model](../model.md) defines both.
+              communication predicates that it assumes. [The model](../reference/model.md) defines both.
             - **good rounds** lists the predicates that the first termination claim needs in addition. The algorithm's page gives
               their order and the states from which they start.
 

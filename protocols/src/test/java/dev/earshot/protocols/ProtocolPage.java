@@ -99,7 +99,7 @@ final class ProtocolPage {
 
     private String parts() {
         List<Protocol<?>> parts = ProtocolStructure.parts(protocol);
-        return "## Parts\n\nThis [sequence](../sequences.md) runs the following class, and then "
+        return "## Parts\n\nThis [sequence](../prove/sequences.md) runs the following class, and then "
                 + link(parts.get(1).type()) + ".\n\n"
                 + java(source.part(parts.get(0).type()));
     }
@@ -137,7 +137,7 @@ final class ProtocolPage {
     private String claims() {
         String claims = source.claims();
         StringBuilder page = new StringBuilder(
-                        "## Claims\n\n[Writing claims](../claims.md) explains the methods of `spec`.")
+                        "## Claims\n\n[Writing claims](../prove/claims.md) explains the methods of `spec`.")
                 .append(source.parent()
                         .map(parent -> " The claims of " + link(parent) + " are not inherited.")
                         .orElse(""))
@@ -205,7 +205,7 @@ final class ProtocolPage {
                     .collect(Collectors.joining(" | ", "| ", " |\n")));
         }
         if (!progress.isEmpty()) {
-            page.append("\nWhat termination needs [on a stable network](../progress.md):\n\n");
+            page.append("\nWhat termination needs [on a stable network](../reference/progress.md):\n\n");
             progress.forEach(page::append);
         }
         return page.toString();
@@ -222,7 +222,7 @@ final class ProtocolPage {
                 new StringBuilder("**No claim is proved:** " + why + ". The scope of these verdicts is `" + found.get(0)
                         + (protocol.isAltered()
                                 ? "`, the largest group that can be explored in a minute. [An altered message keeps the shape of the"
-                                        + " original](../exploration.md#messages-that-are-altered)."
+                                        + " original](../debug/exploration.md#messages-that-are-altered)."
                                 : "`.")
                         + "\n\n| claim | verdict |\n|---|---|\n");
         for (String line : found.subList(1, found.size())) {

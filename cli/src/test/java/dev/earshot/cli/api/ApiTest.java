@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The API is what the marks say, and holds all that each release promised: docs/api.md. */
+/** The API is what the marks say, and holds all that each release promised: docs/reference/api.md. */
 class ApiTest {
     static final Path LISTS = MainSourceFile.ROOT.resolve("cli/src/test/api");
     private static final Signatures TODAY = new Signatures(ApiTest.class.getClassLoader());
@@ -33,7 +33,7 @@ class ApiTest {
 
     /**
      * Records that have other components than in 20329b77, with its constructors and accessors. Only a record pattern
-     * of Java 21 sees that; docs/upgrading.md lists them. Nothing is added here.
+     * of Java 21 sees that; docs/deploy/upgrading.md lists them. Nothing is added here.
      */
     private static final Set<String> WIDER_RECORDS = Set.of(
             "dev/earshot/runtime/faults/Network",

@@ -124,7 +124,8 @@ public final class StallDiagnosis {
         return couldBeTold
                 ? telling.harm()
                         .map(harm ->
-                                "no result is told, since that would break \"" + harm.claim() + "\" (docs/results.md)")
+                                "no result is told, since that would break \"" + harm.claim()
+                                        + "\" (docs/reference/results.md)")
                 : Optional.empty();
     }
 
@@ -135,7 +136,7 @@ public final class StallDiagnosis {
                 ? Optional.empty()
                 : Optional.of("others are " + lag
                         + " rounds ahead; if a longer --limit does not let the rest catch up, they have"
-                        + " forgotten messages that it must wait for (docs/progress.md)");
+                        + " forgotten messages that it must wait for (docs/reference/progress.md)");
     }
 
     private static boolean hasRestartedWithoutJournal(Setting setting, PidSet down) {

@@ -103,7 +103,7 @@ class ArchiveTest {
                 .contains("complete -F _complete_earshot");
         assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt").map(prefix.resolve("lib/earshot/licenses")::resolve))
                 .allMatch(Files::isRegularFile);
-        assertThat(prefix.resolve("share/doc/earshot/docs/tutorial.md")).isNotEmptyFile();
+        assertThat(prefix.resolve("share/doc/earshot/docs/start/tutorial.md")).isNotEmptyFile();
         for (String module : List.of(
                 "specs",
                 "rounds-runtime",

@@ -14,7 +14,7 @@ import org.apache.maven.plugin.descriptor.PluginDescriptorBuilder;
 import org.codehaus.plexus.configuration.PlexusConfigurationException;
 import org.junit.jupiter.api.Test;
 
-/** Builds that configure the plugin of a release keep working: docs/api.md. */
+/** Builds that configure the plugin of a release keep working: docs/reference/api.md. */
 class ParametersTest {
     /** The goal with its phase, and each parameter with its type, property and default. Lines are only added. */
     private static final List<String> RELEASED = List.of(

@@ -1,2 +1,2 @@
-/** Deterministic simulation of whole members under faults; see docs/testing.md. */
+/** Deterministic simulation of whole members under faults; see docs/internals/testing.md. */
 package dev.earshot.protocols.simulation;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps retries from overloading a group, by five rules. {@code docs/pace.md} has the argument.
+ * Keeps retries from overloading a group, by five rules. {@code docs/deploy/overload.md} has the argument.
  *
  * <ol>
  *   <li>A timeout is at least two round trips. So a queue causes no retries.

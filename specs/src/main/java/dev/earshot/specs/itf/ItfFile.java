@@ -119,7 +119,7 @@ public final class ItfFile {
     }
 
     /**
-     * Reads a file, within the limits of docs/limits.md.
+     * Reads a file, within the limits of docs/reference/limits.md.
      *
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */

@@ -81,7 +81,7 @@ final class SarifReport {
                             "error",
                             "Code that cannot be read",
                             "nothing was verified",
-                            "Rewrite the code as the message says; docs/language.md lists what can be read."),
+                            "Rewrite the code as the message says; docs/reference/language.md lists what can be read."),
                     report.protocol() + " cannot be read: " + text,
                     "error",
                     location(report, refusal.where(), null));

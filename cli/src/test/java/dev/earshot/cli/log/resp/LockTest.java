@@ -43,7 +43,7 @@ class LockTest {
 
     @Test
     void tokens_grow_and_only_the_owner_renews_or_releases() throws IOException {
-        assertThat(Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/log-service.md"))
+        assertThat(Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/deploy/log-service.md"))
                         .replaceAll(" +#.*", ""))
                 .contains(TAKE, RENEW, RELEASE);
 

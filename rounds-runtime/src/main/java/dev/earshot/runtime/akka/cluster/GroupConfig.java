@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A group on several machines. All members and clients read the same file; docs/deployment.md has its keys.
+ * A group on several machines. All members and clients read the same file; docs/deploy/deployment.md has its keys.
  *
  * @param name of the group, as its certificates have it
  * @param members where p0, p1, … are

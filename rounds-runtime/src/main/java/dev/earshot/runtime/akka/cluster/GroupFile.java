@@ -55,7 +55,7 @@ final class GroupFile {
     static GroupConfig read(Path file, Consumer<String> warnings) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new RefusedException(
-                    "there is no file " + file + " to read; docs/deployment.md shows the file of a group");
+                    "there is no file " + file + " to read; docs/deploy/deployment.md shows the file of a group");
         }
         try {
             return new GroupFile(
@@ -75,7 +75,7 @@ final class GroupFile {
                             "results")
                     .group();
         } catch (ConfigException | InvalidPathException e) {
-            throw new RefusedException(e.getMessage() + "; docs/deployment.md shows the file of a group");
+            throw new RefusedException(e.getMessage() + "; docs/deploy/deployment.md shows the file of a group");
         }
     }
 
