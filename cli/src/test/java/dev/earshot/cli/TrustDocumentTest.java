@@ -14,16 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What docs/internals/trust.md says guards a link is there. */
+/** What docs/internals/trust.md says guards a requirement is there. */
 class TrustDocumentTest {
     private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*Test)`");
 
-    /** The items of the page, each with its heading as the first line. */
-    private static List<String> links() throws IOException {
-        return Stream.of(Files.readString(Repository.root().resolve("docs/internals/trust.md"))
-                        .split("\n### "))
-                .skip(1)
-                .toList();
+    private static String page() throws IOException {
+        return Files.readString(Repository.root().resolve("docs/internals/trust.md"));
     }
 
     private static List<String> tests(String text) {
@@ -44,17 +40,20 @@ class TrustDocumentTest {
     }
 
     @Test
-    void every_link_names_a_test_that_guards_it_or_says_that_none_does() throws IOException {
-        List<String> links = links();
+    void every_requirement_has_a_row_with_a_test_that_guards_it() throws IOException {
+        List<String> requirements = page().lines()
+                .filter(line -> line.startsWith("### "))
+                .map(line -> line.substring("### ".length()))
+                .toList();
 
-        assertThat(links).hasSizeGreaterThan(20);
-        for (String link : links) {
-            assertThat(link.contains("Not guarded") || !tests(link).isEmpty())
-                    .as(
-                            "\"%s\" names a test class, or says \"Not guarded\"",
-                            link.lines().findFirst().orElseThrow())
-                    .isTrue();
-        }
+        List<String> guarded = page().lines()
+                .dropWhile(line -> !line.equals("## The tests"))
+                .filter(row -> !tests(row).isEmpty())
+                .map(row -> row.split("\\|", -1)[1].strip())
+                .toList();
+
+        assertThat(requirements).hasSizeGreaterThan(20);
+        assertThat(guarded).isEqualTo(requirements);
     }
 
     @Test
@@ -67,7 +66,7 @@ class TrustDocumentTest {
                 .map(count -> Integer.valueOf(count.group()))
                 .toList();
 
-        assertThat(String.join(" ", links()).replace('\n', ' '))
+        assertThat(page().replace('\n', ' '))
                 .contains(
                         "has " + (counts.get(1) + counts.get(2) + counts.get(3)) + " mutants",
                         counts.get(2) + " of them refuse it and " + counts.get(3) + " read it unchanged",
@@ -76,8 +75,7 @@ class TrustDocumentTest {
 
     @Test
     void the_tests_that_are_named_exist() throws IOException {
-        List<String> named =
-                links().stream().flatMap(link -> tests(link).stream()).toList();
+        List<String> named = tests(page());
 
         assertThat(named).hasSizeGreaterThan(20);
         assertThat(classes()).containsAll(named);
