@@ -33,7 +33,7 @@ class DocumentsTest {
 
     @Test
     void every_format_is_listed_with_its_file() throws IOException {
-        String document = read("../docs/prove/ci.md");
+        String document = read("../docs/reference/builds.md");
 
         for (Format format : Format.values()) {
             assertThat(document)
@@ -45,7 +45,7 @@ class DocumentsTest {
     void the_code_shown_is_code_that_runs() throws IOException {
         String test = read("src/test/java/dev/earshot/verifier/junit/EarshotTest.java")
                 .replaceAll("(?m)^ +", "");
-        List<String> shown = blocks(read("../docs/prove/ci.md"), "java");
+        List<String> shown = blocks(read("../docs/reference/builds.md"), "java");
 
         assertThat(shown)
                 .hasSize(2)

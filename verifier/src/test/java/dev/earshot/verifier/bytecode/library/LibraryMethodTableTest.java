@@ -165,7 +165,7 @@ class LibraryMethodTableTest {
 
     @Test
     void the_manual_lists_the_table() throws IOException {
-        Path page = Path.of("..", "docs", "reference", "language.md");
+        Path page = Path.of("..", "docs", "reference", "library-methods.md");
         String list = "\n" + list(false) + "\nOnly [inspected code](#constants-and-inspected-code) may call these:\n\n"
                 + list(true) + "\n";
         String expected =
