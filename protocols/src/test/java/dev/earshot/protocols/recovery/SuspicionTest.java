@@ -37,7 +37,7 @@ class SuspicionTest {
         return new SuspectingGroup<>(Catalog.find(name).orElseThrow().load(n, Map.of()), n, policy, 1);
     }
 
-    /** The table in docs/measure/running.md. */
+    /** The table on a dead member in benchmarks/README.md. */
     @ParameterizedTest
     @CsvSource({
         "LastVoting,      3, 1, 25,  325, 25",
