@@ -33,7 +33,7 @@ class ApiTest {
 
     /**
      * Records that have other components than in 20329b77, with its constructors and accessors. Only a record pattern
-     * of Java 21 sees that; docs/deploy/upgrading.md lists them. Nothing is added here.
+     * of Java 21 sees that; CHANGELOG.md lists them. Nothing is added here.
      */
     private static final Set<String> WIDER_RECORDS = Set.of(
             "dev/earshot/runtime/faults/Network",
