@@ -32,7 +32,7 @@
         <include>*.md</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
-        <include>benchmarks/README.md</include>
+        <include>benchmarks/*.md</include>
         <include>corpus/README.md</include>
         <include>corpus/answers.tsv</include>
         <include>docs/**</include>
