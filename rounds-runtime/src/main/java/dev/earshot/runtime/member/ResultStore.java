@@ -1,13 +1,14 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.specs.api.Internal;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A full store evicts its oldest result, and the lowest number among equally old ones. A result dates from the end of
  * its instance here. One that is fetched from a peer has no such date. If its instance is barred, it is older than this
- * incarnation, and otherwise as old as the result with the next lower number.
+ * incarnation, and otherwise as old as the older of its two neighbours by number.
  *
  * <p>A member has 1 and 2, decides 9, and then fetches 3 and 4. It evicts 1, 2, 3, 4 and 9, in that order.
  *
@@ -40,8 +41,12 @@ public final class ResultStore implements PastResults {
     public record Stored(long number, Object value, int round, long date) {}
 
     private final int capacity;
-    private final NavigableMap<Long, Stored> byNumber = new TreeMap<>();
-    private final NavigableSet<Stored> byDate = new TreeSet<>(ResultStore::compareDates);
+    private final PagedLongMap<Stored> byNumber = new PagedLongMap<>();
+    /** The results that date from their end here, which come in the order of their dates. */
+    private final Queue<Stored> ended = new ArrayDeque<>();
+    /** All others, by date. */
+    private final Queue<Stored> backdated = new PriorityQueue<>(ResultStore::compareDates);
+
     private LongPredicate isBarred = number -> false;
     private long latest = OLDEST;
 
@@ -72,43 +77,47 @@ public final class ResultStore implements PastResults {
 
     /** Adds the newest result, unless the instance has one. It {@linkplain #evict evicts} nothing yet. */
     public void add(long number, Object value, int round) {
-        insert(new Stored(number, value, round, ++latest));
+        insert(new Stored(number, value, round, ++latest), ended);
     }
 
     /** The same for an instance that has never run here. */
     public void addFetched(long number, Object value) {
-        insert(new Stored(number, value, LEARNED, dateOfFetched(number)));
+        insert(new Stored(number, value, LEARNED, dateOfFetched(number)), backdated);
     }
 
     private long dateOfFetched(long number) {
-        Map.Entry<Long, Stored> below = isBarred.test(number) ? null : byNumber.lowerEntry(number);
-        return below == null ? OLDEST : below.getValue().date();
-    }
-
-    private void insert(Stored result) {
-        if (byNumber.putIfAbsent(result.number(), result) == null) {
-            byDate.add(result);
+        Stored below = isBarred.test(number) ? null : byNumber.floor(number);
+        if (below == null) {
+            return OLDEST;
         }
+        Stored above = byNumber.ceiling(number);
+        return above == null || isBarred.test(above.number()) ? below.date() : Math.min(below.date(), above.date());
     }
 
-    private void remove(Stored result) {
-        byDate.remove(result);
-        byNumber.remove(result.number());
+    private void insert(Stored result, Queue<Stored> queue) {
+        if (byNumber.add(result.number(), result)) {
+            queue.add(result);
+        }
     }
 
     /** Evicts the results beyond the capacity. */
     public void evict() {
         while (byNumber.size() > capacity) {
-            remove(byDate.first());
+            boolean isEndedOlder =
+                    backdated.isEmpty() || (!ended.isEmpty() && compareDates(ended.element(), backdated.element()) < 0);
+            byNumber.remove((isEndedOlder ? ended : backdated).remove().number());
         }
     }
 
     /** Names the instances from before this incarnation, and dates their results back. */
     public void bar(LongPredicate barred) {
         isBarred = barred;
-        for (Stored result :
-                byDate.stream().filter(it -> barred.test(it.number())).toList()) {
-            remove(result);
+        Predicate<Stored> isOld = result -> barred.test(result.number());
+        List<Stored> old = all().filter(isOld).toList();
+        ended.removeIf(isOld);
+        backdated.removeIf(isOld);
+        for (Stored result : old) {
+            byNumber.remove(result.number());
             addFetched(result.number(), result.value());
         }
     }
@@ -126,23 +135,35 @@ public final class ResultStore implements PastResults {
 
     /** A view of the results from first to last, inclusive, by ascending number. */
     public Iterable<Stored> between(long first, long last) {
-        return byNumber.subMap(first, true, last, true).values();
+        return () -> Stream.iterate(byNumber.ceiling(first), it -> it != null && it.number() <= last, this::after)
+                .iterator();
+    }
+
+    private @Nullable Stored after(Stored result) {
+        return result.number() == Long.MAX_VALUE ? null : byNumber.ceiling(result.number() + 1);
+    }
+
+    private Stream<Stored> all() {
+        return Stream.concat(backdated.stream(), ended.stream());
     }
 
     /** The newest results, at most so many, in the order in which they will be evicted. */
     public List<Stored> newest(int most) {
-        return byDate.stream().skip(Math.max(0, size() - most)).toList();
+        return all().sorted(ResultStore::compareDates)
+                .skip(Math.max(0, size() - most))
+                .toList();
     }
 
     @Override
     public void clear() {
         byNumber.clear();
-        byDate.clear();
+        ended.clear();
+        backdated.clear();
     }
 
     @Override
     public void addTo(Map<Long, Object> all) {
-        byNumber.forEach((number, result) -> all.put(number, result.value()));
+        all().forEach(result -> all.put(result.number(), result.value()));
     }
 
     @Override

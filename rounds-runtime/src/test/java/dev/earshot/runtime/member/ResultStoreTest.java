@@ -52,4 +52,22 @@ class ResultStoreTest {
         assertThat(oldestFirst()).containsExactly(2L, 3L, 4L, 5L, 9L);
         assertThat(store.between(5, 9)).extracting(ResultStore.Stored::value).containsExactly("v5", "v9");
     }
+
+    @Test
+    void a_low_number_that_ended_late_does_not_let_fetched_results_evict_recent_ones() {
+        decide(100, 101, 102, 103, 1);
+
+        fetch(2, 3, 4, 5, 6);
+
+        assertThat(oldestFirst()).containsExactly(100L, 101L, 102L, 103L, 1L);
+    }
+
+    @Test
+    void a_range_may_reach_the_extreme_numbers() {
+        decide(Long.MAX_VALUE, 0, Long.MIN_VALUE);
+
+        assertThat(store.between(Long.MIN_VALUE, Long.MAX_VALUE))
+                .extracting(ResultStore.Stored::number)
+                .containsExactly(Long.MIN_VALUE, 0L, Long.MAX_VALUE);
+    }
 }
