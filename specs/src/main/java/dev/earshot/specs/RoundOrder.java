@@ -41,7 +41,8 @@ public record RoundOrder(int opening, int perPhase) {
 
     /** The phase of the round with this number; 0 in the opening. */
     public int phase(int round) {
-        return round < opening ? 0 : (round - opening) / perPhase;
+        // most instances end in the first phase, which needs no division
+        return round < opening + perPhase ? 0 : (round - opening) / perPhase;
     }
 
     /** Whether the round with this number is the first of a phase. */

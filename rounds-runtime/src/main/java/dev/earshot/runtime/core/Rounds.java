@@ -994,7 +994,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             pacing.timer = SynchroniserAdapter.NEVER;
         }
         timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanosAtLeast(current, kind, leastWait);
-        long least = floor();
+        long least = floor != null && floor.mayExceed(timeout) ? floor() : 0;
         isRaised = least > timeout;
         if (isRaised) {
             timeout = least;

@@ -56,10 +56,12 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
-        if (it.result != null && asks(kind) && !hasAnswersQueued(from, kind, round)) {
+        if (it.result != null && asks(kind)) {
             // those that remain may be too few to take the sender through further rounds
             boolean deserted = !it.gone.isEmpty() && round >= machine.round();
-            if ((deserted || machine.owesResult(round, clock)) && context.tells()) {
+            if ((deserted || machine.owesResult(round, clock))
+                    && !hasAnswersQueued(from, kind, round)
+                    && context.tells()) {
                 outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
             }
         }

@@ -11,4 +11,7 @@ public interface TimeoutFloor {
      * @param receiver the only process to which the instance has last sent, such as a coordinator, or {@link #NOBODY}
      */
     long nanos(boolean isDecided, int receiver);
+
+    /** False only if no instance has a floor above this timeout. A healthy member can tell that at once. */
+    boolean mayExceed(long timeout);
 }

@@ -113,6 +113,11 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     }
 
     @Override
+    public boolean mayExceed(long timeout) {
+        return 2 * trips.bound() > timeout;
+    }
+
+    @Override
     public @Nullable PaceReport reportFor(int peer, long clock) {
         Timestamps times = trips.toSend(peer, isBusy(), clock);
         return times == null ? null : new PaceReport(times, false, List.of());
@@ -212,6 +217,14 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
 
     @Override
     public void schedule() {
+        if (!parked.isEmpty() || cutOffSince != NONE) {
+            wakeAsAllowed();
+        } else {
+            toWake = 0;
+        }
+    }
+
+    private void wakeAsAllowed() {
         if (isWaking) {
             return;
         }
@@ -261,7 +274,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
 
     private boolean lags(int peer, long nanos) {
         long now = member.clock();
-        return trips.toSlowest(now) > nanos && trips.to(peer, now) - trips.toMajority(now) > nanos;
+        return trips.bound() > nanos && trips.to(peer, now) - trips.toMajority(now) > nanos;
     }
 
     @Override

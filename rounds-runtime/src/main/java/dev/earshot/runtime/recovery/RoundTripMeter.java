@@ -37,6 +37,7 @@ final class RoundTripMeter {
     private final long[] sorted;
     private long ofMajority;
     private long longest;
+    private long bound;
     /** From then on a measurement is too old, and the two summaries are computed anew. */
     private long validUntil = Long.MAX_VALUE;
 
@@ -82,6 +83,10 @@ final class RoundTripMeter {
             boolean isOutdated = !isFresh(peer, peer.trip, now) || sample < peer.trip / DRAINED;
             peer.trip = isOutdated ? sample : Math.max(sample, peer.trip - (peer.trip - sample) / DECAY);
             peer.measuredAt = now;
+            bound = 0;
+            for (Peer any : peers) {
+                bound = Math.max(bound, any.trip);
+            }
             validUntil = Long.MIN_VALUE;
         }
     }
@@ -101,6 +106,11 @@ final class RoundTripMeter {
     long toSlowest(long now) {
         summarise(now);
         return longest;
+    }
+
+    /** No round trip is longer. This needs no clock, since it counts outdated measurements too. */
+    long bound() {
+        return bound;
     }
 
     private static boolean isFresh(Peer peer, long trip, long now) {
