@@ -213,7 +213,7 @@ class WorstMembersTest {
 
     @Tag("heavy")
     @Test
-    void but_not_under_those_of_0_7() {
+    void but_not_under_the_default_rules() {
         WorstScheduleSearch.Found found = searchWithQuirks(RuleSet.DEFAULT, 200);
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
