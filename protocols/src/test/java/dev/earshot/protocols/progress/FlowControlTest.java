@@ -257,19 +257,6 @@ class FlowControlTest {
         assertThat(group.runUntil(() -> isDecided(group, 1_000), 11 * SECOND)).isTrue();
     }
 
-    @Test
-    void nor_do_they_keep_the_peers_from_hearing_of_one_that_they_would_join() {
-        SeparateMembers<?> group = three((from, to, now) -> MILLISECOND);
-        group.joined = number -> number == 1_000;
-        LongStream.rangeClosed(1, 10).forEach(instance -> group.start(0, instance, 0));
-        group.runUntil(() -> false, 10 * SECOND);
-
-        group.start(0, 1_000, 0);
-
-        // one turn of the probe, however many instances are parked
-        assertThat(group.runUntil(() -> isDecided(group, 1_000), 30 * SECOND)).isTrue();
-    }
-
     @Tag("medium")
     @ParameterizedTest
     @CsvSource({"OneThirdRule, 3", "LastVoting, 5"})

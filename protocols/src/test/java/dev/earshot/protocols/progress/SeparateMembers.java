@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +35,6 @@ final class SeparateMembers<P extends RoundProcess<?, ?>> implements Instance<P>
     private long now;
     private long order;
 
-    /** The instances that a member joins when it hears of them. */
-    LongPredicate joined = number -> false;
-
     SeparateMembers(Protocol<P> protocol, List<RuleSet> rules, Network network) {
         for (int p = 0; p < rules.size(); p++) {
             int from = p;
@@ -49,11 +45,6 @@ final class SeparateMembers<P extends RoundProcess<?, ?>> implements Instance<P>
                         if (delay >= 0) {
                             mail.add(new Delivery(
                                     now + delay, order++, () -> member(to).receive(from, batch, now)));
-                        }
-                    })
-                    .joining((member, number, time) -> {
-                        if (joined.test(number)) {
-                            member.start(number, from, this, time);
                         }
                     })
                     .build());

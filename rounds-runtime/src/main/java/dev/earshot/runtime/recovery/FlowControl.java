@@ -7,6 +7,7 @@ import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -239,10 +240,11 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         toWake = 0;
     }
 
-    /** Members wake the lowest number, and so agree without a message. */
+    /** Members wake the lowest number, and so agree without a message. Probes take turns. */
     private void wakeNext() {
+        Map.Entry<Long, PacedInstance<P>> nextProbe = state() == State.PROBE ? parked.higherEntry(lastProbe) : null;
         PacedInstance<P> it =
-                state() == State.PROBE ? nextProbe() : parked.firstEntry().getValue();
+                Objects.requireNonNullElse(nextProbe, parked.firstEntry()).getValue();
         parked.remove(it.number);
         it.runningSince = member.clock();
         it.machine.attempt().renew(member.clock());
@@ -250,15 +252,6 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         member.of(it).releaseTimeouts(0, member.clock());
         member.afterEvent(it);
         isWaking = false;
-    }
-
-    /** The peers may be there, and ignore the instances that were tried. So a new one comes first, and the others take turns. */
-    private PacedInstance<P> nextProbe() {
-        return parked.descendingMap().values().stream()
-                .filter(it -> it.machine.isDormant())
-                .findFirst()
-                .orElseGet(() -> Objects.requireNonNullElse(parked.higherEntry(lastProbe), parked.firstEntry())
-                        .getValue());
     }
 
     /** Rule 5. */
