@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A study says how much the runtime helped, and measures the rounds alone if it is asked to. */
@@ -104,8 +107,8 @@ class RuntimeHelpTest {
                 .contains("  fell back", "  4 of 4", "  0 of 4", "  fallback: 4 instances fell back to timed rounds\n")
                 .contains(" refuted=0 fell_back=4");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
-                .map(row -> row.substring(row.lastIndexOf(',') + 1))
-                .containsExactly("fell_back", "1", "1", "1", "1", "0", "0", "0", "0");
+                .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)$", "$1"))
+                .containsExactly("fell_back,overridden", "1,1", "1,1", "1,1", "1,1", "0,0", "0,0", "0,0", "0,0");
         assertThat(folder.resolve("e/report.html"))
                 .content()
                 .contains("fallback: 4 instances", "<td>4 of 4</td>")
@@ -133,6 +136,7 @@ class RuntimeHelpTest {
                         "  warning: [0-9.]+ms had help from the runtime: [0-9]+ instances fell back.*" + PLAIN);
         assertThat(study.run("tune", "--over", "timeout=150ms..400ms").out())
                 .contains("  fallback: ", "  best: ")
+                .contains("  150ms (helped) ", "  400ms  ", "use --set rules=plain")
                 .doesNotContain("warning:");
     }
 
@@ -149,6 +153,7 @@ class RuntimeHelpTest {
                 .contains("worse", "  warning: the first" + FELL_BACK, "  the second" + FELL_BACK);
         assertThat(compared("helped", "quick"))
                 .contains("better", "  the first" + FELL_BACK)
+                .contains(PLAIN)
                 .doesNotContain("warning:");
     }
 
@@ -200,5 +205,136 @@ class RuntimeHelpTest {
                 .cells();
 
         assertThat(cells.at("/0/origins/fell_back").asInt()).isEqualTo(1);
+    }
+
+    /** The first instance falls back, and the later ones get longer timeouts from what it has found. */
+    private Study shortBackoff() {
+        return Study.in(
+                        folder,
+                        "protocol=LastVoting",
+                        "n=3",
+                        "delay=uniform(80ms, 100ms)",
+                        "timeout=backoff(10ms, 2, 2s)")
+                .with("instances=60", "limit=900s", "repetitions=2");
+    }
+
+    @Test
+    void every_instance_with_a_lengthened_timeout_counts() {
+        assertThat(shortBackoff().run().out())
+                .contains(
+                        " 120 of 120 ",
+                        "  overridden: in 120 instances, timeouts were changed or rounds held back\n",
+                        "  fallback: 2 instances",
+                        "  helped: 1 of 1 setting had help from the runtime; to measure the timeout alone, use --set rules=plain\n")
+                .endsWith(" overridden=120\n");
+    }
+
+    @Tag("medium")
+    @Test
+    void the_setting_that_the_report_names_measures_the_timeout_alone() throws IOException {
+        JsonNode cell = shortBackoff().with("rules=plain").cells().get(0);
+
+        assertThat(Study.mean(cell)).isGreaterThan(800);
+        assertThat(cell.requiredAt("/origins/overridden").asInt()).isZero();
+    }
+
+    @Tag("medium")
+    @Test
+    void every_helped_row_of_a_ranking_is_marked() {
+        Ran ran = belowTheRoundTrip().with("timeout=120ms,170ms,190ms").run("--out", "e");
+
+        assertThat(ran.out()).contains("lowest mean latency: timeout=190ms; worse: 120ms (helped), 170ms (helped)\n");
+        assertThat(folder.resolve("e/report.html"))
+                .content()
+                .contains("120ms (helped)", "170ms (helped)", "helped: 2 of 3 settings")
+                .doesNotContain("190ms (helped)");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_study_of_release_0_7_says_what_it_did_not_count_until_it_is_repeated() {
+        Path study = Repository.root().resolve("cli/src/test/resources/releases/0.7.0/studies/outage");
+        String uncounted = " runs did not count where timeouts were changed or rounds held back";
+
+        assertThat(Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e")
+                        .out())
+                .contains("  overridden: unknown, since ", uncounted, " fell_back=166")
+                .doesNotContain("overridden=");
+        assertThat(folder.resolve("e/report.html")).content().contains(uncounted);
+        assertThat(compared("e", "e")).contains(uncounted);
+        assertThat(Ran.in(folder, "experiment", study.resolve("experiment.yaml").toString(), "--out", "e")
+                        .out())
+                .contains(" fell_back=166", " overridden=")
+                .doesNotContain(uncounted);
+    }
+
+    /** These files are of version 4 of shards and version 5 of the columns. They are never edited. */
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource({"simulate, 3", "experiment, 10"})
+    void frozen_shards_keep_their_overridden_instances(String command, int overridden) {
+        Path frozen = Repository.root().resolve("cli/src/test/golden/shard-4").resolve(command);
+
+        assertThat(Ran.in(folder, "merge", frozen.toString(), "--out", "e").out())
+                .endsWith(" overridden=" + overridden + "\n");
+        if (command.equals("experiment")) {
+            assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
+        }
+    }
+
+    /** Flow control raises the timeouts to two round trips, which no machine makes shorter than 800 ms. */
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"simulated", "akka", "processes"})
+    void every_engine_counts_timeouts_that_were_raised_without_a_fallback(String engine) throws IOException {
+        JsonNode cells = Study.in(folder, "protocol=LastVoting", "n=2", "delay=200ms", "timeout=backoff(600ms, 2, 60s)")
+                .with(
+                        "rules=0.8 - fallback,plain",
+                        "load=window(6)",
+                        "instances=18",
+                        "limit=5m",
+                        "repetitions=1",
+                        "engine=" + engine)
+                .cells();
+
+        assertThat(cells.requiredAt("/0/origins/overridden").asInt()).isPositive();
+        assertThat(cells.requiredAt("/1/origins/overridden").asInt()).isZero();
+    }
+
+    /** A back-off that refuses to be asked about more expired timers than it was told of. */
+    public static final class Watchful implements TimeoutPolicy {
+        @Override
+        public Timeouts forProcess(int n, int roundsPerPhase) {
+            return new Timeouts() {
+                private int ranOut;
+                private int lastExpired;
+
+                @Override
+                public void ranOut(int kind) {
+                    ranOut++;
+                }
+
+                @Override
+                public long nanos(int kind, int expired) {
+                    if (expired > lastExpired + ranOut) {
+                        throw new IllegalStateException("no such timer has run out");
+                    }
+                    if (expired > 0) {
+                        lastExpired = expired;
+                        ranOut = 0;
+                    }
+                    return 10_000_000L << Math.min(expired, 8);
+                }
+            };
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void a_users_policy_is_asked_only_about_timers_that_ran_out_and_is_still_helped() throws IOException {
+        Study study = shortBackoff().with("timeout=class:" + Watchful.class.getName());
+
+        assertThat(Study.mean(study.cells().get(0))).isLessThan(400);
+        assertThat(study.with("rules=0.7").run("--out", "released").both()).contains("no such timer has run out");
     }
 }

@@ -105,8 +105,9 @@ class ToldResultsTest {
 
         assertThat(answer.at("/result/told").asInt()).isEqualTo(6);
         assertThat(answer.at("/simulate/origins"))
-                .hasToString("{\"computed\":{\"results\":2,\"processes\":[\"p0\"]},"
-                        + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]},\"fell_back\":0}");
+                .hasToString(
+                        "{\"computed\":{\"results\":2,\"processes\":[\"p0\"]},"
+                                + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]},\"fell_back\":0,\"overridden\":0}");
     }
 
     @Test
@@ -220,7 +221,7 @@ class ToldResultsTest {
 
         assertThat(repeated.out()).contains("RESULT ").doesNotContain("unknown", "uncounted");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(0))
-                .endsWith(",time_series,computed,told,computed_by,told_to,fell_back");
+                .endsWith(",time_series,computed,told,computed_by,told_to,fell_back,overridden");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */

@@ -18,6 +18,7 @@ import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
+import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
@@ -223,6 +224,8 @@ final class CompareCommand extends Question {
                     .append(figure(one.second(), criterion))
                     .append('\n'));
             help(one, verdict).forEach(line -> text.append(line.indent(10)));
+            UnsafeProtocols.warning(comparison, one, verdict == Verdict.WORSE ? Compared::first : Compared::second)
+                    .ifPresent(line -> text.append(line.indent(10)));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();

@@ -156,6 +156,11 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
         header.addAll(List.of("median rounds", "median messages", "algorithm + signals + notices", "decisions/s"));
+        boolean someOverridden =
+                summary.origins().overridden() > summary.origins().fellBack();
+        if (someOverridden) {
+            header.add("overridden");
+        }
         boolean someFellBack = summary.origins().fellBack() > 0;
         if (someFellBack) {
             header.add("fell back");
@@ -192,6 +197,9 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             }
             row.add(setting.messagesByPurpose(ExperimentAnswer::number));
             row.add(setting.throughput().map(it -> number(it.estimate())).orElse(""));
+            if (someOverridden) {
+                row.add(setting.overrides());
+            }
             if (someFellBack) {
                 row.add(setting.fallbacks());
             }

@@ -12,6 +12,7 @@ import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
+import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
@@ -22,12 +23,15 @@ import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.specs.account.OverallOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** The answer that reports searches: one for each combination of the other keys. */
@@ -40,10 +44,12 @@ final class TuneAnswer {
     private final StringBuilder text = new StringBuilder();
     private final List<Tuner.Result> results = new ArrayList<>();
     private final List<Map<String, Object>> searches = new ArrayList<>();
+    private final Set<Key> varied = EnumSet.noneOf(Key.class);
     private OverallOutcome outcome = OverallOutcome.HOLDS;
 
     TuneAnswer(Key key, TuningRange range, LatencyStatistic goal, double within) {
         this.key = key;
+        varied.add(key);
         this.range = range;
         this.goal = goal;
         this.within = within;
@@ -54,6 +60,7 @@ final class TuneAnswer {
         Map<String, String> setting = new LinkedHashMap<>();
         fixed.forEach((other, value) -> setting.put(other.word(), value));
         results.add(result);
+        varied.addAll(fixed.keySet());
         searches.add(data(setting, result));
         refutation.ifPresent(text::append);
         text.append("SAMPLED " + Words.count(result.runs(), "run") + " of " + key.word() + " from "
@@ -80,6 +87,7 @@ final class TuneAnswer {
                 .map(SettingSummary::origins)
                 .reduce(ResultOrigins.NONE, ResultOrigins::plus);
         List<String> lines = new ArrayList<>(RuntimeHelp.lines(all));
+        RuntimeHelp.legend(result.points().values()).ifPresent(lines::add);
         result.winner()
                 .flatMap(winner -> RuntimeHelp.warning(
                         range.text(winner),
@@ -120,7 +128,7 @@ final class TuneAnswer {
                 key.word(), "runs", "decided", "latency " + goal.name() + " [95 %], ms", "ratio to the best", ""));
         result.points()
                 .forEach((point, it) -> rows.add(List.of(
-                        range.text(point),
+                        RuntimeHelp.marked(range.text(point), it.origins()),
                         "" + it.runs().size(),
                         ExperimentAnswer.number(100 * it.decided().orElseThrow().estimate()) + " %",
                         it.latencies()
@@ -230,6 +238,17 @@ final class TuneAnswer {
         return data;
     }
 
+    /** A search in which a claim was false has no winner, but another search of that protocol may have one. */
+    private String unsafeWinners() {
+        List<SettingSummary> settings = results.stream()
+                .flatMap(result -> result.summary().settings().stream()
+                        .filter(it -> result.winner().isPresent() || it.sum(Metric.BROKEN) > 0))
+                .toList();
+        return UnsafeProtocols.warnings(settings, List.copyOf(varied)).stream()
+                .map(warning -> warning.indent(2))
+                .collect(Collectors.joining());
+    }
+
     Answer answer() {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("searches", results.size());
@@ -246,6 +265,6 @@ final class TuneAnswer {
         data.put("goal", goal.name());
         data.put("within", within);
         data.put("searches", searches);
-        return new Answer(Exit.ofCode(outcome.exitCode()), text.toString(), data, figures);
+        return new Answer(Exit.ofCode(outcome.exitCode()), text + unsafeWinners(), data, figures);
     }
 }

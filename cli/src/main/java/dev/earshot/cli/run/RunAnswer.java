@@ -194,7 +194,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
 
     private List<String> help() {
         List<String> lines = new ArrayList<>();
-        RuntimeHelp.fallbacks(tally.origins()).ifPresent(lines::add);
+        lines.addAll(RuntimeHelp.timeoutLines(tally.origins()));
         ToldResults.count(tally.origins()).ifPresent(lines::add);
         if (tally.remembered() > 0) {
             lines.add("told: unknown for " + Words.count(tally.remembered(), "result")

@@ -30,6 +30,9 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     /** From this version of the format on, a record ends with the origins of its results. */
     private static final int WITH_ORIGINS = 3;
 
+    /** From this version on, the origins count the overridden instances. */
+    private static final int WITH_OVERRIDES = 4;
+
     /** A stretch ends early once its decided values have this many characters, since it is one line of a file. */
     private static final int MOST_CHARACTERS = 100_000;
 
@@ -133,9 +136,26 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     @Override
     public List<String> figuresIn(int version, Stretch stretch) {
         List<String> figures = stretch.figures();
-        return version >= WITH_ORIGINS
-                ? figures
-                : figures.subList(0, figures.size() - ResultOriginsColumns.NAMES.size());
+        return figures.subList(
+                0,
+                figures.size()
+                        - ResultOriginsColumns.NAMES.size()
+                        + originColumns(version).size());
+    }
+
+    private static List<String> originColumns(int version) {
+        if (version < WITH_ORIGINS) {
+            return List.of();
+        }
+        return version < WITH_OVERRIDES ? ResultOriginsColumns.WITHOUT_OVERRIDES : ResultOriginsColumns.NAMES;
+    }
+
+    /** The origins of a run that adds nothing to the counts that this version has. */
+    private static ResultOrigins emptyOrigins(int version) {
+        if (version < WITH_ORIGINS) {
+            return ResultOrigins.UNCOUNTED_RUN;
+        }
+        return version < WITH_OVERRIDES ? ResultOrigins.NONE.withoutOverrides() : ResultOrigins.NONE;
     }
 
     @Override
@@ -151,7 +171,7 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
                     figures.number(),
                     i == 0 ? looked : Looked.NOTHING,
                     figures.count() == 1,
-                    figures.version() >= WITH_ORIGINS ? ResultOrigins.NONE : ResultOrigins.UNCOUNTED_RUN));
+                    emptyOrigins(figures.version())));
         }
         if (figures.version() >= WITH_ORIGINS) {
             // so are the origins
@@ -169,7 +189,7 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
 
     private static ResultOrigins origins(ShardRecord figures) {
         try {
-            return ResultOriginsColumns.parse(ResultOriginsColumns.NAMES.stream()
+            return ResultOriginsColumns.parse(originColumns(figures.version()).stream()
                     .map(column -> figures.text())
                     .toList());
         } catch (NumberFormatException e) {

@@ -9,6 +9,7 @@ import dev.earshot.runtime.sim.Episode;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,21 +20,32 @@ import org.jspecify.annotations.NullMarked;
  * @param computedBy the processes that computed at least one
  * @param toldTo the processes that were told at least one
  * @param fellBack how many of the instances fell back to timed rounds, at some process
+ * @param overridden in how many of the instances some process did not wait as its policy said; these include the
+ *     instances that fell back
+ * @param runsWithoutOverrides how many runs are missing from {@code overridden}; these include the uncounted runs
  * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none, or an
  *     instance left no record
  */
 @NullMarked
 public record ResultOrigins(
-        long computed, long told, PidSet computedBy, PidSet toldTo, long fellBack, long uncountedRuns) {
+        long computed,
+        long told,
+        PidSet computedBy,
+        PidSet toldTo,
+        long fellBack,
+        long overridden,
+        long runsWithoutOverrides,
+        long uncountedRuns) {
     /** Of no results. */
-    public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0);
+    public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, 0, 0);
 
     /** Of one run that does not say where its results came from. */
-    public static final ResultOrigins UNCOUNTED_RUN = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 1);
+    public static final ResultOrigins UNCOUNTED_RUN =
+            new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, 1, 1);
 
     /** Those of a simulated instance so far. */
     public static ResultOrigins of(Episode<?> episode) {
-        ResultOrigins origins = episode.help().contains(RuntimeRule.FALLBACK) ? NONE.withFallback() : NONE;
+        ResultOrigins origins = NONE.withHelp(episode.help());
         for (Pid p : PidSet.all(episode.inputs().size())) {
             Optional<Episode.Result> result = episode.result(p.index());
             if (result.isPresent()) {
@@ -45,7 +57,7 @@ public record ResultOrigins(
 
     /** Those of an instance in real time, without the results of {@linkplain #ofUnknownOrigin unknown origin}. */
     public static ResultOrigins of(Decisions<?> decisions) {
-        ResultOrigins origins = decisions.hasFallenBack() ? NONE.withFallback() : NONE;
+        ResultOrigins origins = NONE.withHelp(decisions.help());
         for (Pid p : PidSet.all(decisions.outcomes().size()).minus(ofUnknownOrigin(decisions))) {
             if (decisions.of(p).value().isPresent()) {
                 origins = hasComputed(decisions, p) ? origins.withComputed(p) : origins.withTold(p);
@@ -56,7 +68,7 @@ public record ResultOrigins(
 
     /** Those of an instance in real time that was under way when its group stopped. */
     public static ResultOrigins of(UnfinishedRun run) {
-        ResultOrigins origins = run.hasFallenBack() ? NONE.withFallback() : NONE;
+        ResultOrigins origins = NONE.withHelp(run.help());
         for (Pid p : PidSet.all(run.record().n())) {
             RunRecord.OfProcess process = run.record().processes().get(p.index());
             if (process.output().isPresent()) {
@@ -98,17 +110,58 @@ public record ResultOrigins(
 
     /** With a further result, which this process computed. */
     public ResultOrigins withComputed(Pid p) {
-        return new ResultOrigins(computed + 1, told, computedBy.with(p), toldTo, fellBack, uncountedRuns);
+        return new ResultOrigins(
+                computed + 1,
+                told,
+                computedBy.with(p),
+                toldTo,
+                fellBack,
+                overridden,
+                runsWithoutOverrides,
+                uncountedRuns);
     }
 
     /** With a further result, which this process was told. */
     public ResultOrigins withTold(Pid p) {
-        return new ResultOrigins(computed, told + 1, computedBy, toldTo.with(p), fellBack, uncountedRuns);
+        return new ResultOrigins(
+                computed,
+                told + 1,
+                computedBy,
+                toldTo.with(p),
+                fellBack,
+                overridden,
+                runsWithoutOverrides,
+                uncountedRuns);
     }
 
-    /** With a further instance that fell back to timed rounds. */
-    public ResultOrigins withFallback() {
-        return new ResultOrigins(computed, told, computedBy, toldTo, fellBack + 1, uncountedRuns);
+    /** With a further instance, in which these rules overrode the policy. */
+    public ResultOrigins withHelp(Set<RuntimeRule> rules) {
+        if (rules.isEmpty()) {
+            return this;
+        }
+        long fallbacks = fellBack + (rules.contains(RuntimeRule.FALLBACK) ? 1 : 0);
+        return new ResultOrigins(
+                computed, told, computedBy, toldTo, fallbacks, overridden + 1, runsWithoutOverrides, uncountedRuns);
+    }
+
+    /** Those of one run, as release 0.7.0 stored them. */
+    public ResultOrigins withoutOverrides() {
+        return new ResultOrigins(computed, told, computedBy, toldTo, fellBack, 0, 1, uncountedRuns);
+    }
+
+    /** Whether these are the figures of a stored run, as far as it has them. */
+    public boolean repeats(ResultOrigins stored) {
+        return !stored.isComplete() || stored.equals(stored.countsOverrides() ? this : withoutOverrides());
+    }
+
+    /** Whether the runtime is known to have helped in any way. */
+    public boolean isHelped() {
+        return overridden + fellBack + told > 0;
+    }
+
+    /** Whether every run counted its overridden instances. */
+    public boolean countsOverrides() {
+        return runsWithoutOverrides == 0;
     }
 
     /** Those of both. */
@@ -119,10 +172,12 @@ public record ResultOrigins(
                 computedBy.or(other.computedBy),
                 toldTo.or(other.toldTo),
                 fellBack + other.fellBack,
+                overridden + other.overridden,
+                runsWithoutOverrides + other.runsWithoutOverrides,
                 uncountedRuns + other.uncountedRuns);
     }
 
-    /** Whether every run was counted. */
+    /** Whether every run counted its results and fallbacks. */
     public boolean isComplete() {
         return uncountedRuns == 0;
     }

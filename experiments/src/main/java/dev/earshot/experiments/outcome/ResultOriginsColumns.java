@@ -13,7 +13,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ResultOriginsColumns {
     /** The names of the columns. */
-    public static final List<String> NAMES = List.of("computed", "told", "computed_by", "told_to", "fell_back");
+    public static final List<String> NAMES =
+            List.of("computed", "told", "computed_by", "told_to", "fell_back", "overridden");
+
+    /** The columns that release 0.7.0 stored. */
+    public static final List<String> WITHOUT_OVERRIDES = NAMES.subList(0, NAMES.indexOf("overridden"));
 
     /** Six digits are more than any group has, and bound the memory that a damaged file can ask for. */
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,6})(?:-([0-9]{1,6}))?");
@@ -30,17 +34,19 @@ public final class ResultOriginsColumns {
                         Long.toString(origins.told()),
                         ranges(origins.computedBy()),
                         ranges(origins.toldTo()),
-                        Long.toString(origins.fellBack()))
+                        Long.toString(origins.fellBack()),
+                        origins.countsOverrides() ? Long.toString(origins.overridden()) : "")
                 : UNCOUNTED;
     }
 
     /**
-     * Reads the {@link #texts}.
+     * Reads the {@link #texts}, or those {@link #WITHOUT_OVERRIDES}.
      *
      * @throws NumberFormatException if a text does not fit its column
      */
     public static ResultOrigins parse(List<String> texts) {
-        return texts.equals(UNCOUNTED)
+        String overridden = texts.size() > WITHOUT_OVERRIDES.size() ? texts.get(5) : "";
+        return texts.stream().allMatch(String::isEmpty)
                 ? ResultOrigins.UNCOUNTED_RUN
                 : new ResultOrigins(
                         count(texts.get(0)),
@@ -48,6 +54,8 @@ public final class ResultOriginsColumns {
                         processes(texts.get(2)),
                         processes(texts.get(3)),
                         count(texts.get(4)),
+                        overridden.isEmpty() ? 0 : count(overridden),
+                        overridden.isEmpty() ? 1 : 0,
                         0);
     }
 

@@ -105,8 +105,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
     }
 
     private String named(SettingSummary winner) {
-        boolean isHelped = winner.origins().fellBack() + winner.origins().told() > 0;
-        return Plots.label(winner, List.of(x)) + (isHelped ? ", with help from the runtime" : "");
+        return RuntimeHelp.marked(Plots.label(winner, List.of(x)), winner.origins());
     }
 
     private static String words(CostRatio ratio) {
@@ -118,8 +117,9 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return verdict == Verdict.AS_GOOD ? within : verdict.words();
     }
 
-    /** The value in which the setting differs from the others. */
+    /** The value in which the setting differs from the others, with a mark if it had help. */
     String valueOfX(SettingSummary setting) {
-        return Objects.requireNonNull(setting.setting().texts().get(x));
+        return RuntimeHelp.marked(
+                Objects.requireNonNull(setting.setting().texts().get(x)), setting.origins());
     }
 }

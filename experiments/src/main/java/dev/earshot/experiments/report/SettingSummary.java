@@ -114,6 +114,12 @@ public record SettingSummary(
         return RuntimeHelp.share(origins(), (long) sum(Metric.PROPOSED));
     }
 
+    /** In how many of the proposed instances the runtime overrode the policy, for a cell of a table. */
+    public String overrides() {
+        ResultOrigins origins = origins();
+        return origins.countsOverrides() ? origins.overridden() + " of " + (long) sum(Metric.PROPOSED) : "unknown";
+    }
+
     /** The planned number of instances, over all runs. */
     public long instances() {
         return (long) Arrays.stream(planned()).sum();

@@ -137,14 +137,14 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             labels.computeIfAbsent(setting.origins().onlyTold(), processes -> new ArrayList<>())
                     .add("(" + Plots.label(setting, experiment.varied()) + ")");
         }
-        List<String> lines = new ArrayList<>();
-        RuntimeHelp.fallbacks(origins()).ifPresent(lines::add);
+        List<String> lines = new ArrayList<>(RuntimeHelp.timeoutLines(origins()));
         ToldResults.count(origins()).ifPresent(lines::add);
         labels.forEach((processes, some) -> {
             String where =
                     labels.size() == 1 ? "" : "in the runs of " + ToldResults.enumeration(some, MOST_NAMED) + ", ";
             ToldResults.onlyTold(processes, where).ifPresent(lines::add);
         });
+        RuntimeHelp.legend(settings).ifPresent(lines::add);
         return lines;
     }
 
@@ -233,7 +233,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         return settings.stream().anyMatch(SettingSummary::lacksHistograms);
     }
 
-    /** What a table of latencies must explain: its marks, and its empty cells. */
+    /** What a table of latencies must explain: its marks, its empty cells, and the rows of unsafe protocols. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(LatencyText.legend(
                 settings.stream().flatMap(it -> it.latencies().stream()).toList(), LatencyStatistic.REPORTED));
@@ -265,6 +265,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
                     + instances() + " instances, which latencies leave out; raise limit, or give a duration");
         }
+        notes.addAll(UnsafeProtocols.warnings(settings, experiment.varied()));
         return notes;
     }
 

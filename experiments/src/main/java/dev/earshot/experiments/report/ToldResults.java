@@ -99,6 +99,9 @@ public final class ToldResults {
         data.put("computed", counted(origins.computed(), origins.computedBy()));
         data.put("told", counted(origins.told(), origins.toldTo()));
         data.put("fell_back", origins.fellBack());
+        if (origins.countsOverrides()) {
+            data.put("overridden", origins.overridden());
+        }
         return data;
     }
 

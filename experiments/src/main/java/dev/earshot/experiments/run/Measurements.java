@@ -26,6 +26,9 @@ public final class Measurements {
     /** The place of the time series, with which the columns of 0.6.0 end. */
     static final int SERIES_AT = Metric.CUT_OFF.ordinal() + 2;
 
+    /** The place of the fallbacks, with which the columns of 0.7.0 end. */
+    static final int FELL_BACK_AT = SERIES_AT + ResultOriginsColumns.WITHOUT_OVERRIDES.size();
+
     /** The names under which they are stored. */
     public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES);
 
@@ -63,8 +66,9 @@ public final class Measurements {
                 measured.series = TimeSeries.parse(text);
             }
         }
-        if (columns.containsAll(ResultOriginsColumns.NAMES)) {
+        if (columns.containsAll(ResultOriginsColumns.WITHOUT_OVERRIDES)) {
             measured.origins = ResultOriginsColumns.parse(ResultOriginsColumns.NAMES.stream()
+                    .filter(columns::contains)
                     .map(name -> texts.get(columns.indexOf(name)))
                     .toList());
         }
@@ -102,7 +106,7 @@ public final class Measurements {
     /** The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. */
     int layout() {
         if (origins.isComplete()) {
-            return 4;
+            return origins.countsOverrides() ? 5 : 4;
         }
         return histogram == null ? 1 : Double.isNaN(get(Metric.CUT_OFF)) ? 2 : 3;
     }
@@ -164,7 +168,7 @@ public final class Measurements {
         if (stored.histogram != null && (histogram == null || !histogram.text().equals(stored.histogram.text()))) {
             return false;
         }
-        if (stored.origins.isComplete() && !origins.equals(stored.origins)) {
+        if (!origins.repeats(stored.origins)) {
             return false;
         }
         // runs without a histogram have exact quantiles of any number of instances

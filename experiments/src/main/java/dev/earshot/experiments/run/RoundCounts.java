@@ -7,14 +7,16 @@ import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Counts the rounds that the processes of one instance closed, and why. */
 final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> {
     private final long[] causes = new long[Cause.values().length];
     private final int[] executed;
     private long heard;
-    private boolean hasFallenBack;
+    private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
 
     RoundCounts(int n) {
         this.executed = new int[n];
@@ -41,12 +43,12 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
 
     @Override
     public void helped(Pid p, RuntimeRule rule) {
-        hasFallenBack |= rule == RuntimeRule.FALLBACK;
+        help.add(rule);
     }
 
-    /** Whether some process has fallen back to timed rounds. */
-    boolean hasFallenBack() {
-        return hasFallenBack;
+    /** The rules that have overridden the policy of some process. */
+    Set<RuntimeRule> help() {
+        return help;
     }
 
     /** How many rounds the process has executed so far. */

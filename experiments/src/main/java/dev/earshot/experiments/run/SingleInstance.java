@@ -96,7 +96,7 @@ public record SingleInstance<P extends RoundProcess<?, ?>>(Episode<P> episode, l
 
         /** Whether these are the figures of a stored run, as far as it has them. */
         public boolean repeats(Brief stored) {
-            return equals(stored.origins.isComplete() ? stored : stored.with(origins));
+            return origins.repeats(stored.origins) && equals(stored.with(origins));
         }
     }
 

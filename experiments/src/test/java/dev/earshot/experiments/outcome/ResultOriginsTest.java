@@ -7,11 +7,14 @@ import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.Decisions.Outcome;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +47,7 @@ class ResultOriginsTest {
         assertThat(told.plus(ResultOrigins.NONE.withComputed(P1)).onlyTold()).containsExactly(P2);
         assertThat(RuntimeHelp.lines(told.plus(ResultOrigins.UNCOUNTED_RUN)))
                 .containsExactly(
+                        "overridden: unknown, since 1 run did not count where timeouts were changed or rounds held back",
                         "told: at least 2, since 1 run did not count the results that" + " came from another process");
     }
 
@@ -60,7 +64,8 @@ class ResultOriginsTest {
             for (long left = 3 * seed; left > 0; left--) {
                 Pid p = Pid.of(random.nextInt(130));
                 origins = random.nextBoolean() ? origins.withComputed(p) : origins.withTold(p);
-                origins = random.nextInt(10) == 0 ? origins.withFallback() : origins;
+                origins = random.nextInt(10) == 0 ? origins.withHelp(Set.of(RuntimeRule.FALLBACK)) : origins;
+                origins = random.nextInt(10) == 0 ? origins.withHelp(Set.of(RuntimeRule.MEMORY)) : origins;
             }
 
             assertThat(ResultOriginsColumns.parse(ResultOriginsColumns.texts(origins)))
@@ -81,10 +86,21 @@ class ResultOriginsTest {
                 "1,0,0 ,,0",
                 "1,0,0-2000000000,,0",
                 "1,0,0,,-1",
+                "1,0,0,,0,-1",
+                ",,,,,1",
                 "1,0,0,,"
             })
     void texts_that_do_not_fit_are_refused(String texts) {
         assertThatThrownBy(() -> ResultOriginsColumns.parse(List.of(texts.split(",", -1))))
                 .isInstanceOf(NumberFormatException.class);
+    }
+
+    @Test
+    void a_stored_run_repeats_in_the_counts_that_it_has() {
+        ResultOrigins made = ResultOrigins.NONE.withComputed(P0).withHelp(Set.of(RuntimeRule.MEMORY));
+
+        assertThat(Stream.of("1,0,0,,0,1", "1,0,0,,0,", "1,0,0,,0", ",,,,", "1,0,0,,0,0", "1,0,0,,1"))
+                .map(texts -> made.repeats(ResultOriginsColumns.parse(List.of(texts.split(",", -1)))))
+                .containsExactly(true, true, true, true, false, false);
     }
 }

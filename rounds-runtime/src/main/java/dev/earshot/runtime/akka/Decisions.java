@@ -3,6 +3,7 @@ package dev.earshot.runtime.akka;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Content;
@@ -10,6 +11,7 @@ import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The outcome of one instance: for each process, the result that it output or learned from another, or why it has none.
@@ -20,7 +22,7 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     private final long instance;
     private final Results results;
     private final Optional<RunRecord> record;
-    private final boolean hasFallenBack;
+    private final Set<RuntimeRule> help;
 
     /**
      * The outcome at one process.
@@ -39,11 +41,11 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     Decisions(long instance, Results results, Optional<RunRecord> record) {
-        this(instance, results, record, false);
+        this(instance, results, record, Set.of());
     }
 
-    private Decisions(long instance, Results results, Optional<RunRecord> record, boolean hasFallenBack) {
-        this.hasFallenBack = hasFallenBack;
+    private Decisions(long instance, Results results, Optional<RunRecord> record, Set<RuntimeRule> help) {
+        this.help = help;
         this.instance = instance;
         this.results = results;
         this.record = record;
@@ -125,13 +127,13 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     /**
-     * Whether some process fell back to timed rounds. That is known only of a recorded instance.
+     * The rules that overrode the policy of some process. They are known only of a recorded instance.
      *
      * @hidden
      */
     @Internal
-    public boolean hasFallenBack() {
-        return hasFallenBack;
+    public Set<RuntimeRule> help() {
+        return help;
     }
 
     /**
@@ -141,7 +143,7 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
      */
     @Internal
     public Decisions<O> recordedBy(Recorder<?> recorder) {
-        return new Decisions<>(instance, results, Optional.of(recorder.record()), recorder.hasFallenBack());
+        return new Decisions<>(instance, results, Optional.of(recorder.record()), recorder.help());
     }
 
     @Override

@@ -35,6 +35,16 @@ public interface Effects {
     @Internal
     default void helped(RuntimeRule rule) {}
 
+    /**
+     * The {@link #suspected} processes that are not silent, but answer very late.
+     *
+     * @hidden
+     */
+    @Internal
+    default PidSet buried() {
+        return PidSet.empty();
+    }
+
     /** Send this to one other process. */
     void send(int to, int round, SenderStatus progress, Object payload);
 

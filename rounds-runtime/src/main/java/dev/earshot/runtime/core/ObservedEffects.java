@@ -38,6 +38,11 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
     }
 
     @Override
+    public PidSet buried() {
+        return effects.buried();
+    }
+
+    @Override
     public void helped(RuntimeRule rule) {
         observer.helped(self, rule);
         effects.helped(rule);

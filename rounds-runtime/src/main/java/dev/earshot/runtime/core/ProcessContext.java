@@ -41,6 +41,10 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Coordinators coordinators;
     final MessageTypes types;
     final Timeouts timeouts;
+    /** Whether the policy may be asked about timers that have not run out. A user's policy may count the questions. */
+    final boolean mayProbePolicy;
+    /** The longest timeout that the policy has given so far. */
+    long longestTimeout;
     /** Null unless a study measures the run. */
     final MessageMeter meter;
 
@@ -113,6 +117,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
         this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
         this.recovery = regime.recovery(policy);
+        this.mayProbePolicy = regime.switches().probesEveryPolicy()
+                || timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
     }

@@ -410,6 +410,16 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         return isRunning() && missesLaggards();
     }
 
+    /**
+     * The member has put off a timer that ran out.
+     *
+     * @hidden
+     */
+    @Internal
+    public void timerPostponed() {
+        reportOverride();
+    }
+
     /** Another process has put out its result. */
     public void peerDone(int from, long time) {
         if (isRunning() && isOther(from)) {

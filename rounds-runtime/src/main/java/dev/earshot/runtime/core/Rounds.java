@@ -113,6 +113,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private long deadline;
 
+    /** What the policy gave for that timeout. */
+    private long policyTimeout;
+
+    /** A bit for each rule whose help has been reported in this instance. */
+    private int reportedHelp;
+
     /** Whether the floor has set that timeout, and not the policy. */
     private boolean isRaised;
 
@@ -230,6 +236,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         status = Status.RUNNING;
         startedAt = now;
         attempt.start(now);
+        reportedHelp = 0;
         lingersLonger = false;
         isInterrupted = false;
         wasHeld = false;
@@ -443,6 +450,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             hasty.add(from);
         }
         others.raiseTarget(hasty == null ? round : targetWithoutHaste());
+        if (round > current && hasty != null && round > others.target()) {
+            reportHelp(RuntimeRule.MAJORITY_PACE);
+        } else if (round > current && leastWait > 0) {
+            // it lengthens the wait before catching up
+            reportOverride();
+        }
     }
 
     /** The others of a waiting algorithm, and liars, cannot run ahead; a process without timers must follow. */
@@ -490,6 +503,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** The timer set for the round ran out. */
     void expire(int round) {
         if (attempt.isHeld() || stretchesTimeout()) {
+            reportHelp(recoveryRule());
             return;
         }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
@@ -575,7 +589,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                     repeatTo(q);
                 }
             }
-            effects.setTimer(round, pace.interval(timeout, now));
+            setTimer(pace.interval(timeout, now));
         }
     }
 
@@ -669,8 +683,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         isInterrupted |= !isDormant;
         wasHeld = true;
         leastWait = 0;
-        effects.helped(floor == null ? RuntimeRule.WINDOW : RuntimeRule.FLOW_CONTROL);
-        effects.setTimer(current, HELD);
+        setTimer(HELD);
     }
 
     /** Whether the process is quiet after a round in which all send to all, and has not heard all of them yet. */
@@ -739,7 +752,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (pace.hasFallenBack() && !hadFallenBack) {
             outbound.fallBack();
-            effects.helped(RuntimeRule.FALLBACK);
+            reportHelp(RuntimeRule.FALLBACK);
         }
     }
 
@@ -800,6 +813,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             }
             if (isInVain) {
                 context.hastened++;
+                if (!effects.buried().isEmpty()) {
+                    reportHelp(recoveryRule());
+                }
                 quickLeft = context.quick;
             }
             close(isInVain ? Cause.ENOUGH : cause);
@@ -993,12 +1009,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pacing != null) {
             pacing.timer = SynchroniserAdapter.NEVER;
         }
-        timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanosAtLeast(current, kind, leastWait);
+        policyTimeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
+        context.longestTimeout = Math.max(context.longestTimeout, policyTimeout);
+        timeout = policyTimeout < leastWait ? lengthenedTimeout() : policyTimeout;
         long least = floor();
         isRaised = least > timeout;
         if (isRaised) {
             timeout = least;
-            effects.helped(RuntimeRule.FLOW_CONTROL);
         }
         if (context.meter != null) {
             context.meter.armed(timeout);
@@ -1008,7 +1025,48 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pace != null) {
             pace.arm(timeout, now);
         }
-        effects.setTimer(current, timer());
+        setTimer(timer());
+    }
+
+    /** The policy's timeout, raised towards {@link #leastWait} as far as the policy is known to go. */
+    private long lengthenedTimeout() {
+        return context.mayProbePolicy
+                ? timing.backedOff(current, kind, policyTimeout, leastWait)
+                : Math.min(leastWait, context.longestTimeout);
+    }
+
+    /**
+     * Sets every timer but a synchroniser's alarm. So a rule that changes a timer counts as help without doing anything
+     * for that. The deadlines of synchronous rounds are sums of the policy's timeouts.
+     */
+    private void setTimer(long nanos) {
+        if ((nanos != policyTimeout && !isSynchronous()) || attempt.isHeld()) {
+            reportOverride();
+        }
+        effects.setTimer(current, nanos);
+    }
+
+    /** The process does not wait as its policy says. The rule is only a label: studies count all alike. */
+    void reportOverride() {
+        if (isRaised || attempt.isHeld()) {
+            reportHelp(recoveryRule());
+        } else if (hasFallenBack()) {
+            reportHelp(RuntimeRule.FALLBACK);
+        } else {
+            reportHelp(leastWait > 0 && !wasHeld ? RuntimeRule.MEMORY : recoveryRule());
+        }
+    }
+
+    private RuntimeRule recoveryRule() {
+        return floor == null ? RuntimeRule.WINDOW : RuntimeRule.FLOW_CONTROL;
+    }
+
+    private void reportHelp(RuntimeRule rule) {
+        int bit = 1 << rule.ordinal();
+        if ((reportedHelp & bit) == 0) {
+            reportedHelp |= bit;
+            effects.helped(rule);
+        }
     }
 
     private long timer() {

@@ -98,7 +98,12 @@ public final class Timing {
 
     /** The same, backed off further until it reaches the least time or its cap. */
     long nanosAtLeast(int round, int kind, long least) {
-        long nanos = nanos(round, kind);
+        return backedOff(round, kind, nanos(round, kind), least);
+    }
+
+    /** Backs a timeout off likewise. That asks the policy about timers that have not run out. */
+    long backedOff(int round, int kind, long timeout, long least) {
+        long nanos = timeout;
         for (int more = 1; nanos < least && more <= MOST_STEPS; more++) {
             // a timeout that a load has stretched may be longer than the next steps
             nanos = Math.max(nanos, Math.min(asked(round, kind, expired + more), least));

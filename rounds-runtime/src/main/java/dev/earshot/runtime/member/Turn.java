@@ -119,6 +119,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
 
     /** The timer of the instance has run out, and runs again without its machine noticing. */
     void setTimerAnew(LiveInstance<P> it, long nanos) {
+        it.machine.timerPostponed();
         deadlines.set(it, now + environment.duration(nanos));
     }
 
@@ -157,7 +158,8 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return silent;
     }
 
-    PidSet buried() {
+    @Override
+    public PidSet buried() {
         return buried;
     }
 

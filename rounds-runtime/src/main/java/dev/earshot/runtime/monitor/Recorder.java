@@ -16,10 +16,12 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Records one instance at all its processes, states included. Thread-safe.
@@ -33,7 +35,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     private final Map<Integer, List<HeardOfSets.Altered>> altered = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
 
-    private boolean hasFallenBack;
+    private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
 
     private static final class Line {
         final List<RunRecord.Closed> rounds = new ArrayList<>();
@@ -125,24 +127,24 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     }
 
     /**
-     * Notes a fallback.
+     * Notes the rule.
      *
      * @hidden
      */
     @Internal
     @Override
     public synchronized void helped(Pid p, RuntimeRule rule) {
-        hasFallenBack |= rule == RuntimeRule.FALLBACK;
+        help.add(rule);
     }
 
     /**
-     * Whether some process has fallen back to timed rounds.
+     * The rules that have overridden the policy of some process.
      *
      * @hidden
      */
     @Internal
-    public synchronized boolean hasFallenBack() {
-        return hasFallenBack;
+    public synchronized Set<RuntimeRule> help() {
+        return help.isEmpty() ? Set.of() : Set.copyOf(help);
     }
 
     @Override

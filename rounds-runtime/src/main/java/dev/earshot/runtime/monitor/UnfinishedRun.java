@@ -1,6 +1,8 @@
 package dev.earshot.runtime.monitor;
 
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.api.Internal;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,18 +17,18 @@ public final class UnfinishedRun extends CancellationException {
     private static final long serialVersionUID = 1L;
 
     private final transient RunRecord record;
-    private final boolean hasFallenBack;
+    private final transient Set<RuntimeRule> help;
 
     /** With what the processes had done by then. */
     public UnfinishedRun(String message, Recorder<?> recorder) {
         super(message);
         this.record = recorder.record();
-        this.hasFallenBack = recorder.hasFallenBack();
+        this.help = recorder.help();
     }
 
-    /** Whether some process had fallen back to timed rounds. */
-    public boolean hasFallenBack() {
-        return hasFallenBack;
+    /** The rules that had overridden the policy of some process. */
+    public Set<RuntimeRule> help() {
+        return help;
     }
 
     /** What the processes had done. */

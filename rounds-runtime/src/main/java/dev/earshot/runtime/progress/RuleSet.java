@@ -124,6 +124,14 @@ public record RuleSet(String row, int switches) {
         return (switches & 1 << rule.ordinal()) != 0;
     }
 
+    /**
+     * Whether {@code memory} finds the cap of a user's timeout policy by asking it about timers that have not run out.
+     * The rows of release 0.7.0 do, since their stored studies must repeat.
+     */
+    public boolean probesEveryPolicy() {
+        return Stream.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, PLAIN).anyMatch(it -> it.row.equals(row));
+    }
+
     /** These rules, with some more switched on. */
     public RuleSet with(RuntimeRule... rules) {
         return new RuleSet(row, switches | bits(rules));
