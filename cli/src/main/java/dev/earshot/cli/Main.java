@@ -1,5 +1,6 @@
 package dev.earshot.cli;
 
+import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.ProtocolException;
@@ -58,6 +59,7 @@ public final class Main {
                 err.print("Exception in thread \"" + thread.getName() + "\" ");
                 e.printStackTrace(err);
                 if (thread == main) {
+                    err.print(BugReport.ADVICE);
                     exit(Exit.INTERNAL_ERROR.code());
                 }
             }

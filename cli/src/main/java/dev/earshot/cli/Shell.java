@@ -1,5 +1,6 @@
 package dev.earshot.cli;
 
+import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Screen;
@@ -157,6 +158,7 @@ public final class Shell {
         err.println("internal error: earshot " + String.join(" ", args)
                 + " failed; this is a bug in Earshot, please report it with the stack trace below");
         e.printStackTrace(err);
+        err.print(BugReport.ADVICE);
         return Exit.INTERNAL_ERROR.code();
     }
 }

@@ -136,6 +136,15 @@ class CommandLineTest {
     }
 
     @Test
+    void a_bug_of_ours_points_to_the_form_that_the_repository_has() {
+        String form = ".github/ISSUE_TEMPLATE/bug.yml";
+
+        assertThat(Ran.in(null, "replay", "run.itf.json").err())
+                .contains("the form \"Bug report\" (" + form + ")\nattach this output");
+        assertThat(Repository.root().resolve(form)).content().startsWith("name: Bug report\n");
+    }
+
+    @Test
     void a_bug_of_ours_has_its_trace_and_its_own_exit_code() {
         Ran ran = Ran.in(null, "replay", "run.itf.json");
 

@@ -129,7 +129,10 @@ final class WorkbenchServer implements AutoCloseable {
             return error(400, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             e.printStackTrace(log);
-            return error(500, "internal error: " + e + "; please report it with what the terminal shows");
+            return error(
+                    500,
+                    "internal error: " + e
+                            + "; please report it with what the terminal shows, in the form \"Bug report\" of Earshot's repository");
         } finally {
             threads.resume();
         }

@@ -1,6 +1,7 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.attempts.AttemptFile;
+import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
@@ -392,6 +393,7 @@ public final class VerifyCommand implements Command {
     /** Both sides, and how to see the run again. */
     private static Exit contradicted(Console console, Disagreement disagreement, RunFiles.Kept kept) {
         console.err().print("internal error: " + disagreement.getMessage() + "see it again: " + kept.replay() + "\n");
+        console.err().print(BugReport.ADVICE);
         console.err().flush();
         return Exit.INTERNAL_ERROR;
     }

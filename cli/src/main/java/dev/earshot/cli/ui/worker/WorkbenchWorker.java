@@ -146,7 +146,10 @@ public final class WorkbenchWorker {
         String place = place(thrown.getStackTrace());
         if (place.isEmpty()) {
             e.printStackTrace(System.err);
-            return new Failed("internal error: " + thrown + "; please report it with what the terminal shows", true);
+            return new Failed(
+                    "internal error: " + thrown
+                            + "; please report it with what the terminal shows, in the form \"Bug report\" of Earshot's repository",
+                    true);
         }
         String message = ProtocolException.message(thrown);
         return new Failed(
