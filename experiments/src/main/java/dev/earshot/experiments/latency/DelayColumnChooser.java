@@ -362,7 +362,7 @@ final class DelayColumnChooser {
                 && IntStream.range(1, values.length).allMatch(i -> values[i] >= values[i - 1]);
     }
 
-    private static Optional<Integer> only(List<Integer> columns, IntPredicate test) {
+    static Optional<Integer> only(List<Integer> columns, IntPredicate test) {
         List<Integer> found = columns.stream().filter(test::test).toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }

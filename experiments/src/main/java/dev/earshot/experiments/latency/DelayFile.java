@@ -94,6 +94,9 @@ public final class DelayFile {
             throw new IllegalArgumentException(name() + " is the output of ping or fping; read it with measured(…)");
         } else if (options.isMatrix()) {
             return new LinkDelays(DelayMatrixReader.read(options.table(file, head), options), options)::of;
+        } else if (ping && options.isCumulative()) {
+            throw new IllegalArgumentException(
+                    name() + " is the output of ping or fping; leave out the option 'cumulative'");
         } else if (!ping && options.host().isPresent()) {
             throw new IllegalArgumentException(
                     "the option 'host' is for the output of ping and fping, and " + name() + " is a table");

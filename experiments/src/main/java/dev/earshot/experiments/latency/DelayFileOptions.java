@@ -41,6 +41,7 @@ final class DelayFileOptions {
         UNIT("unit ms", true, true),
         COLUMN("column NAME", true, true),
         WEIGHTS("weights NAME", true, false),
+        CUMULATIVE("cumulative", true, false),
         METRIC("metric NAME", true, true),
         HOST("host NAME", true, false),
         PLACES("places NAMES", false, true),
@@ -116,11 +117,13 @@ final class DelayFileOptions {
     private boolean add(String value, boolean inPlaces) {
         Matcher labelled = LABELLED.matcher(value);
         Optional<Name> label = names().stream()
-                .filter(name -> name != Name.BARE_UNIT && name != Name.DIRECTION)
+                .filter(name -> name != Name.BARE_UNIT && name != Name.DIRECTION && name != Name.CUMULATIVE)
                 .filter(name -> labelled.matches() && name.word().equals(labelled.group(1)))
                 .findFirst();
         if (DIRECTION.matcher(value).matches()) {
             put(Name.DIRECTION, value);
+        } else if (!matrix && value.matches("(not )?cumulative")) {
+            put(Name.CUMULATIVE, value);
         } else if (label.isPresent()) {
             put(label.get(), labelled.group(2).strip());
             return label.get() == Name.PLACES;
@@ -210,6 +213,19 @@ final class DelayFileOptions {
         return unquoted(Name.WEIGHTS);
     }
 
+    boolean isCumulative() {
+        return get(Name.CUMULATIVE).equals(Optional.of("cumulative"));
+    }
+
+    /** Whether a file that looks cumulative is refused: no option says what it is, and no run has used it. */
+    boolean doubtsCumulative() {
+        return !stored && !saysWhetherCumulative();
+    }
+
+    boolean saysWhetherCumulative() {
+        return values.containsKey(Name.CUMULATIVE);
+    }
+
     Optional<String> metric() {
         return unquoted(Name.METRIC);
     }
@@ -246,7 +262,11 @@ final class DelayFileOptions {
                 .map(word -> oneOf(word, List.of(CellSeparator.values())))
                 .orElseGet(() -> {
                     SeparatorSniffer sniffer = new SeparatorSniffer(file, head, decimalMark());
-                    return matrix || column().filter("2"::equals).isPresent() ? sniffer.ofColumns() : sniffer.ofList();
+                    return matrix
+                                    || isCumulative()
+                                    || column().filter("2"::equals).isPresent()
+                            ? sniffer.ofColumns()
+                            : sniffer.ofList();
                 });
         return new TableReader(text, skip().orElse(0), separator);
     }

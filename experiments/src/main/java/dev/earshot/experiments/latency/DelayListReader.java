@@ -9,6 +9,7 @@ import dev.earshot.runtime.text.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -39,14 +40,32 @@ final class DelayListReader {
     }
 
     static DelayFile.Reading read(TextFile file, List<String> head, DelayFileOptions options) {
+        if (options.isCumulative()) {
+            return cumulative(file, head, options);
+        } else if (options.doubtsCumulative()) {
+            CumulativeDetector.checkText(head, options);
+        }
         Optional<DelayFile.Reading> spectrum = PercentileTableReader.ofHdrHistogram(file, head, options);
         if (spectrum.isPresent()) {
             return ofPercentiles(spectrum.get(), options);
         }
         ColumnLayout columns = new ColumnLayout(options.table(file, head), options);
-        return PercentileTableReader.of(columns, options)
+        Supplier<DelayFile.Reading> ordinary = () -> PercentileTableReader.of(columns, options)
                 .map(reading -> ofPercentiles(reading, options))
                 .orElseGet(() -> read(columns, options));
+        return options.doubtsCumulative() ? CumulativeDetector.checkTable(columns, options, ordinary) : ordinary.get();
+    }
+
+    private static DelayFile.Reading cumulative(TextFile file, List<String> head, DelayFileOptions options) {
+        if (PrometheusTextReader.is(head)) {
+            return PrometheusTextReader.read(file, options);
+        }
+        ColumnLayout columns = new ColumnLayout(options.table(file, head), options);
+        return BucketTable.of(columns, options)
+                .orElseThrow(() -> new IllegalArgumentException(options.file()
+                        + " needs a row for each cumulative bucket; name its bounds with the option 'column NAME',"
+                        + " and its counts with 'weights NAME'; " + columns.example()))
+                .readCumulative();
     }
 
     private static DelayFile.Reading ofPercentiles(DelayFile.Reading reading, DelayFileOptions options) {
@@ -115,6 +134,7 @@ final class DelayListReader {
     }
 
     private DelayFile.Reading weighted(int weights) {
+        String remark = CumulativeDetector.checkWeights(new BucketTable(columns, options, column, weights));
         CellNumberParser numbers = columns.numbers(weights);
         WeightedDelays weighted = new WeightedDelays(options);
         forEachDelay(row -> {
@@ -126,7 +146,7 @@ final class DelayListReader {
             }
         });
         return new DelayFile.Reading(
-                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)));
+                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)) + remark);
     }
 
     private long nanos(TableRow row) {

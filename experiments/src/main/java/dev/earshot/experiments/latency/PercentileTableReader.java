@@ -113,11 +113,7 @@ final class PercentileTableReader {
         if (options.weights().isPresent()) {
             return Optional.empty();
         }
-        return IntStream.range(0, columns.width())
-                .filter(column -> columns.width() > 1 && holdsRanks(columns, column))
-                .mapToObj(column -> ofRows(columns, column, options))
-                .findFirst()
-                .or(() -> ofColumns(columns, options));
+        return ranks(columns).map(column -> ofRows(columns, column, options)).or(() -> ofColumns(columns, options));
     }
 
     /** Whether the rows of a table that is not read as percentiles have labels such as p10 and p25. */
@@ -130,6 +126,14 @@ final class PercentileTableReader {
                 && !LabelMatcher.words(columns.name(column)).contains("loss")
                 && ranks.stream().anyMatch(rank -> rank >= 10)
                 && ranks.stream().allMatch(rank -> rank % 5 == 0 || rank < 3 || rank > 95);
+    }
+
+    /** The first column that holds percentiles. */
+    static Optional<Integer> ranks(ColumnLayout columns) {
+        return IntStream.range(0, columns.width())
+                .filter(column -> columns.width() > 1 && holdsRanks(columns, column))
+                .boxed()
+                .findFirst();
     }
 
     static boolean namesRanks(String name) {

@@ -1,0 +1,97 @@
+package dev.earshot.experiments.latency;
+
+import static dev.earshot.experiments.latency.DelayColumnChooser.only;
+
+import dev.earshot.experiments.table.CellNumberParser;
+import dev.earshot.experiments.table.TableRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A table taken as a histogram.
+ *
+ * @param bounds the column of the buckets' upper bounds, counted from 0
+ * @param counts the column of their counts or shares
+ */
+@NullMarked
+record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, int counts) {
+    private static final Pattern BOUND_NAME =
+            Pattern.compile("(.* )?(le|leq|lte|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
+    private static final Pattern COUNT_NAME =
+            Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
+    private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");
+
+    /** By the options, else by the names of the columns, else by their order; empty if that leaves a choice. */
+    static Optional<BucketTable> of(ColumnLayout columns, DelayFileOptions options) {
+        Optional<Integer> counts = options.weights().map(columns::find);
+        List<Integer> candidates = IntStream.range(0, columns.width())
+                .boxed()
+                .filter(column -> !counts.equals(Optional.of(column)))
+                .filter(column ->
+                        columns.cells(column).stream().map(BucketTable::bare).anyMatch(CellNumberParser::isNumber))
+                .toList();
+        return options.column()
+                .map(columns::find)
+                .or(() -> only(candidates, column -> namesBounds(columns.name(column))))
+                .or(() -> only(candidates, column -> DelayColumnChooser.namesDelays(columns.name(column))))
+                .or(() -> only(candidates, column -> !namesCumulative(columns.name(column))))
+                .or(() -> candidates.stream().findFirst().filter(first -> counts.isEmpty() && candidates.size() == 2))
+                .flatMap(bounds -> counts.or(() -> only(candidates, column -> column != bounds))
+                        .or(() -> only(candidates, column -> column != bounds && namesCumulative(columns.name(column))))
+                        .map(column -> new BucketTable(columns, options, bounds, column)));
+    }
+
+    static boolean namesBounds(String name) {
+        return BOUND_NAME.matcher(LabelMatcher.words(name)).matches();
+    }
+
+    static boolean namesCumulative(String name) {
+        return COUNT_NAME.matcher(LabelMatcher.words(name)).find();
+    }
+
+    private static String bare(String cell) {
+        return RELATION.matcher(cell).replaceFirst("");
+    }
+
+    String bound(TableRow row) {
+        return bare(row.cell(bounds));
+    }
+
+    /** Visits the rows of the chosen metric, up to one more than a histogram may have. */
+    void forEachRow(Consumer<TableRow> action) {
+        long first = columns.body().get(0).line();
+        MetricRowFilter metrics = new MetricRowFilter(columns, bounds, options);
+        int[] visited = {0};
+        columns.table().forEachWhile(row -> {
+            if (row.line() >= first
+                    && !row.isComment()
+                    && !row.cells().equals(columns.names())
+                    && metrics.admits(row)) {
+                action.accept(row);
+                visited[0]++;
+            }
+            return visited[0] <= WeightedDelays.MAX_ROWS;
+        });
+    }
+
+    DelayFile.Reading readCumulative() {
+        CumulativeHistogram histogram =
+                new CumulativeHistogram(options, () -> DelayListReader.scale(columns, bounds, options));
+        MetricRowFilter units = new MetricRowFilter(columns, bounds, options);
+        CellNumberParser numbers = columns.numbers(counts);
+        forEachRow(row -> histogram.add("", bare(units.delay(row)), count(row, numbers), row.line()));
+        return histogram.reading();
+    }
+
+    private double count(TableRow row, CellNumberParser numbers) {
+        try {
+            return numbers.parse(row.cell(counts)).value();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(columns.table().where(row) + ": " + e.getMessage(), e);
+        }
+    }
+}

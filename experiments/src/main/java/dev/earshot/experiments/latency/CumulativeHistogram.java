@@ -1,0 +1,125 @@
+package dev.earshot.experiments.latency;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Buckets that each count all delays up to their bound. A bound is drawn in proportion to what its bucket adds: the
+ * counts 70, 95 and 100 give the weights 70, 25 and 5. What only +Inf adds goes to the highest finite bound, as in
+ * Prometheus's {@code histogram_quantile}.
+ */
+@NullMarked
+final class CumulativeHistogram {
+    private static final Pattern INFINITE = Pattern.compile("(?i)\\+?(inf|infinity|∞)");
+    private static final long UNBOUNDED = Long.MAX_VALUE;
+
+    private record Bucket(String bound, double count, long line) {}
+
+    private final DelayFileOptions options;
+    private final DelayConverter bounds;
+    /** Sees only the bounds that can be drawn, so that the summary has their range. */
+    private final DelayConverter drawn;
+
+    private final Map<String, NavigableMap<Long, Bucket>> series = new LinkedHashMap<>();
+    private int size;
+
+    CumulativeHistogram(DelayFileOptions options, Supplier<DelayConverter> scale) {
+        this.options = options;
+        this.bounds = scale.get();
+        this.drawn = scale.get();
+    }
+
+    static boolean isInfinite(String bound) {
+        return INFINITE.matcher(bound).matches();
+    }
+
+    /** Adds a bucket to the series with these labels. The series are summed. */
+    void add(String labels, String bound, double count, long line) {
+        if (!(count >= 0 && count < 1e20)) {
+            throw error(line, "a cumulative count is a number from 0 to 1e20");
+        } else if (++size > WeightedDelays.MAX_ROWS) {
+            throw error(line, "a cumulative histogram has at most " + WeightedDelays.MAX_ROWS + " buckets");
+        }
+        long nanos = isInfinite(bound) ? UNBOUNDED : bounds.nanos(bound, options.file(), line);
+        Bucket earlier =
+                series.computeIfAbsent(labels, any -> new TreeMap<>()).put(nanos, new Bucket(bound, count, line));
+        if (earlier != null) {
+            throw error(
+                    line,
+                    "the bound " + bound + " is in line " + earlier.line()
+                            + " too; keep one cumulative histogram, or choose its rows with the option 'metric NAME'");
+        }
+    }
+
+    DelayFile.Reading reading() {
+        NavigableMap<Long, Bucket> buckets = summed();
+        Bucket unbounded = buckets.remove(UNBOUNDED);
+        if (buckets.isEmpty() || buckets.lastEntry().getValue().count() == 0) {
+            throw new IllegalArgumentException(
+                    options.file() + " has no cumulative bucket with a finite bound and a count above 0");
+        }
+        Bucket highest = buckets.lastEntry().getValue();
+        double total = unbounded == null ? highest.count() : unbounded.count();
+        WeightedDelays weighted = new WeightedDelays(options);
+        double below = 0;
+        for (Bucket bucket : buckets.values()) {
+            double upTo = bucket.equals(highest) ? total : bucket.count();
+            if (upTo > below) {
+                weighted.add(drawn.nanos(bucket.bound(), options.file(), bucket.line()), upTo - below);
+            }
+            below = upTo;
+        }
+        return new DelayFile.Reading(
+                weighted.links(),
+                LabelMatcher.count(buckets.size(), "cumulative bucket")
+                        + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")
+                        + ", " + drawn.summary() + remarkOnOverflow(1 - highest.count() / total) + drawn.hint());
+    }
+
+    private static String remarkOnOverflow(double share) {
+        return share == 0
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "; %.3g %% of the delays exceed the highest bound, and are shortened to it",
+                        100 * share);
+    }
+
+    private NavigableMap<Long, Bucket> summed() {
+        NavigableMap<Long, Bucket> sums = new TreeMap<>();
+        for (NavigableMap<Long, Bucket> buckets : series.values()) {
+            requireRising(buckets.values());
+            if (!sums.isEmpty() && !sums.keySet().equals(buckets.keySet())) {
+                throw error(
+                        buckets.firstEntry().getValue().line(),
+                        "this series has other bounds than the first, so their cumulative counts cannot be summed; keep one");
+            }
+            buckets.forEach((nanos, bucket) ->
+                    sums.merge(nanos, bucket, (a, b) -> new Bucket(a.bound(), a.count() + b.count(), a.line())));
+        }
+        return sums;
+    }
+
+    private void requireRising(Collection<Bucket> buckets) {
+        double below = 0;
+        for (Bucket bucket : buckets) {
+            if (bucket.count() < below) {
+                throw error(
+                        bucket.line(),
+                        "the count is below that of a lower bound, so it is not cumulative; correct it, or leave out the option 'cumulative'");
+            }
+            below = bucket.count();
+        }
+    }
+
+    private IllegalArgumentException error(long line, String text) {
+        return new IllegalArgumentException(options.file() + ":" + line + ": " + text);
+    }
+}

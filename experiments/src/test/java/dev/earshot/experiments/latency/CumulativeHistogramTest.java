@@ -1,0 +1,152 @@
+package dev.earshot.experiments.latency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CumulativeHistogramTest {
+    private static final String BUCKETS = "le,count¶0.001,0¶0.002,700¶0.004,990¶0.008,1000¶0.064,1000¶4.096,1000";
+    private static final String SCRAPE = """
+            # HELP rpc_seconds Time of a call.
+            # TYPE rpc_seconds histogram
+            rpc_seconds_bucket{path="/a/{id} 1",le="0.002",} 600.0 1700000000000
+            rpc_seconds_bucket{path="/a/{id} 1",le="0.004",} 600.0 1700000000000
+            rpc_seconds_bucket{path="/a/{id} 1",le="8e-03",} 600.0 1700000000000
+            rpc_seconds_bucket{path="/a/{id} 1",le="+Inf",} 600.0 1700000000000
+            rpc_seconds_bucket{le="0.002",path="b"} 100 # {trace_id="7"} 0.001
+            rpc_seconds_bucket{le="0.004",path="b"} 390
+            rpc_seconds_bucket{le="0.008",path="b"} 395
+            rpc_seconds_bucket{le="+Inf",path="b"} 400
+            rpc_seconds_sum{path="b"} 1.3
+            rpc_seconds_count{path="b"} 400
+            body_bytes_bucket{le="512"} 3
+            """;
+
+    @TempDir
+    Path folder;
+
+    private static void assertDistribution(DelayFile.Reading reading) {
+        Map<Double, Double> shares = SavedDelayFile.shares(reading);
+        assertThat(shares).containsOnlyKeys(2.0, 4.0, 8.0);
+        assertThat(shares.get(2.0)).isBetween(0.67, 0.73);
+        assertThat(shares.get(8.0)).isBetween(0.004, 0.02);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
+            le,count¶2,700¶4,990¶8,1000                           :: ms
+            le,count¶2,700¶4,990¶8,1000                           :: ms, column le
+            le,count¶2,700¶4,990¶8,1000¶+Inf,1000                 :: ms, weights count
+            le,count¶+Inf,1000¶16,1000¶2,700¶4,990¶8,1000         :: ms, weights count
+            count;le¶1000;0,008¶990;0,004¶700;0,002               :: s
+            time,le,value¶17,2,7.0¶17,4,9.9¶17,8,10               :: ms, column le, weights value
+            job,le,n¶a,2,70¶a,4,99¶a,8,100¶b,2,900                :: ms, metric a
+            upper,hits¶1,0¶2,700¶4,990¶8,1000                     :: ms, weights hits
+            2 700¶4 990¶8 1000¶64 1000                            :: ms, column 1, weights 2
+            bucket,n¶500us,0¶2ms,700¶4ms,990¶8ms,1000¶1s,1000     :: column bucket, weights n
+            bucket,count¶<=2,700¶<=4,990¶<=8,1000¶inf,1000        :: ms
+            rtt,cdf¶2,0.7¶4,0.99¶8,1                              :: ms, weights cdf
+            rtt,cdf¶2,0.7¶4,0.99¶8,1¶+Inf,1                       :: ms
+            rtt,probability¶2,0.7¶4,0.99¶8,1                      :: ms
+            rtt,cumulative count¶2,700¶4,990¶8,1000               :: ms
+            rtt,cumulative¶2,35¶4,49.5¶8,50                       :: ms
+            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000     :: ms, weights cum_count
+            Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count
+            d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100 :: ms, column 2
+            """)
+    void cumulative_counts_are_refused_by_that_name_and_read_with_the_option(String text, String options) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, options))
+                .hasMessageContaining("add the option 'cumulative'");
+        assertDistribution(SavedDelayFile.list(folder, text, options + ", cumulative"));
+    }
+
+    @Test
+    void empty_buckets_are_never_drawn() {
+        String options = "s, column le, weights count";
+
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, BUCKETS, options))
+                .hasMessage(
+                        "d looks like a cumulative histogram, since column count never falls as the delays rise; add the"
+                                + " option 'cumulative' if each count includes those of shorter delays, or else 'not cumulative'");
+        assertThat(SavedDelayFile.list(folder, BUCKETS, options + ", cumulative")
+                        .summary())
+                .isEqualTo("6 cumulative buckets, one way, 2 to 8 ms");
+    }
+
+    @Test
+    void the_series_of_one_metric_in_a_scrape_are_summed() {
+        DelayFile.Reading reading = SavedDelayFile.list(folder, SCRAPE, "cumulative, metric rpc_seconds");
+
+        assertDistribution(reading);
+        assertThat(reading.summary())
+                .isEqualTo("3 cumulative buckets, summed over 2 series, one way, 2 to 8 ms;"
+                        + " 0.500 % of the delays exceed the highest bound, and are shortened to it");
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, SCRAPE, "cumulative"))
+                .hasMessage(
+                        "d has cumulative histograms of rpc_seconds, body_bytes; choose one with the option 'metric NAME'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
+            le,count¶2,700¶4,290¶8,10                          :: ms, column le, weights count
+            rtt,cdf¶2,0.7¶4,0.99¶8,1¶64,1                      :: ms
+            le,fraction¶2,0.7¶4,0.99¶8,1                       :: ms
+            rtt,cumulative¶2,70¶4,99¶8,99.9                    :: ms
+            rtt,cumulative count¶2,70¶4,99¶8,100               :: ms
+            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000  :: ms, weights count
+            rtt,percentile,cum_count¶2,70,700¶4,99,990¶8,100,1000 :: ms, column rtt
+            """)
+    void plain_histograms_and_percentiles_need_no_option(String text, String options) {
+        assertDistribution(SavedDelayFile.list(folder, text, options));
+    }
+
+    @Test
+    void weights_that_merely_rise_are_weights_with_a_remark() {
+        DelayFile.Reading reading = SavedDelayFile.list(folder, "delay,count¶1,10¶2,20¶3,30¶4,40", "ms, weights count");
+
+        assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
+        assertThat(reading.summary()).endsWith("if each includes those before it, add the option 'cumulative'");
+    }
+
+    @Test
+    void a_stored_study_keeps_the_delays_that_it_was_made_with() {
+        String options = "s, column le, weights count";
+        DelayFile.Reading insisted = SavedDelayFile.list(folder, BUCKETS, options + ", not cumulative");
+
+        assertThat(SavedDelayFile.shares(stored(options)))
+                .isEqualTo(SavedDelayFile.shares(insisted))
+                .containsKey(4096.0);
+        assertThat(stored(options).summary()).contains("add the option 'cumulative'");
+        assertDistribution(stored(options + ", cumulative"));
+    }
+
+    private DelayFile.Reading stored(String options) {
+        return DelayFile.open("measured(d, " + options + ")", folder, DelayFileRules.STORED_STUDY)
+                .read()
+                .apply(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
+            le,count¶2,70¶4,29                       :: ms, cumulative   :: d:3: the count is below that of a lower bound
+            le,count¶2,7¶4,9¶2,8¶4,12                :: ms, cumulative   :: d:4: the bound 2 is in line 2 too
+            le,count¶2,0¶4,0¶+Inf,9                  :: ms, cumulative   :: no cumulative bucket with a finite bound
+            le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
+            7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
+            d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
+            d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
+            d_seconds_bucket{le="2"} 7               :: ms, cumulative   :: says s, but the unit given is ms
+            rtt,ccdf¶2,0.3¶4,0.01¶8,0                :: ms, weights ccdf :: complementary cumulative
+            Time,2,4,+Inf¶17,70,99,100               :: ms, column 2     :: cumulative histogram in a layout
+            {"metric":{"le":"2"},"value":[17,"70"]}  :: ms               :: cumulative histogram in a layout
+            """)
+    void what_cannot_be_read_is_refused_with_its_cause(String text, String options, String message) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, options)).hasMessageContaining(message);
+    }
+}
