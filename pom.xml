@@ -46,7 +46,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <!-- "exports" would warn of each nullness annotation; ApiTest checks what signatures reach -->
     <lint>-Xlint:all,-processing,-exports,-missing-explicit-ctor</lint>

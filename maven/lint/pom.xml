@@ -22,7 +22,7 @@
   <dependencies>
     <!-- 2.42.0 is the newest that runs on JDK 17 -->
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version><scope>test</scope></dependency>
-    <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.3</version><scope>test</scope></dependency>
+    <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version><scope>test</scope></dependency>
     <!-- what is linted, and what it is compiled against -->
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId><scope>test</scope></dependency>
     <dependency>
