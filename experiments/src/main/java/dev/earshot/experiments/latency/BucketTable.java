@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, int counts) {
     private static final Pattern BOUND_NAME =
-            Pattern.compile("(.* )?(le|leq|lte|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
+            Pattern.compile("(.* )?(le|leq|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
     private static final Pattern COUNT_NAME =
             Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
     private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");

@@ -1,6 +1,7 @@
 package dev.earshot.experiments.latency;
 
 import dev.earshot.experiments.table.CellNumberParser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,12 @@ final class CumulativeDetector {
     private static final Pattern SHARE = Pattern.compile("(?i)%|per ?cent|pct|tile");
     private static final Pattern COUNT = Pattern.compile("(?i)count|total|sum|samples|requests");
 
+    /** Plain histograms have these names too. */
+    private static final Pattern BUCKET = Pattern.compile("(?i)bucket|bound|upper|up.?to|at.?most|below|\\blte\\b|<|≤");
+
+    /** Rounded rates, and a scrape during which counters move, let cumulative counts fall by up to this share. */
+    private static final double DIP = 0.002;
+
     /** Counts level off if the last bucket adds at most this share. */
     private static final double LEVEL = 0.05;
 
@@ -35,6 +42,9 @@ final class CumulativeDetector {
     /** A table of percentiles reaches the tail, so a column that ends below this holds counts. */
     private static final int MIN_LAST_PERCENTILE = 90;
 
+    private record Row(double bound, double count) {}
+
+    private final List<Row> rows = new ArrayList<>();
     private final BucketTable table;
     private final String name;
     /** In the order of their bounds, and summed where bounds repeat. */
@@ -49,6 +59,7 @@ final class CumulativeDetector {
             double bound = magnitude(table.bound(row));
             double count = countOrNaN(row.cell(table.counts()), numbers);
             if (!Double.isNaN(bound) && !Double.isNaN(count)) {
+                rows.add(new Row(bound, count));
                 byBound.merge(bound, count, Double::sum);
             }
         });
@@ -99,19 +110,36 @@ final class CumulativeDetector {
             table.ifPresent(it ->
                     new CumulativeDetector(new BucketTable(columns, options, it.bounds(), ranks.get())).checkRanks());
             return ordinary.get();
-        } else if (unweighted
-                && columns.width() > 1
-                && columns.names().stream().anyMatch(BucketTable::namesBounds)
-                && table.map(it -> new CumulativeDetector(it).neverFalls()).orElse(true)) {
+        } else if (unweighted && risesAlongNamedBounds(columns, options)) {
             throw refusal(options, "it has a column of upper bounds");
+        } else if (!unweighted) {
+            table.map(CumulativeDetector::new).ifPresent(CumulativeDetector::checkCounts);
+            return ordinary.get();
         }
         try {
             return ordinary.get();
         } catch (IllegalArgumentException e) {
-            // its advice would lead to the counts as weights or as delays
-            table.map(CumulativeDetector::new).ifPresent(CumulativeDetector::checkCounts);
+            // its advice alone would lead to the counts as weights or as delays
+            if (table.map(CumulativeDetector::new)
+                    .filter(CumulativeDetector::looksCumulative)
+                    .isPresent()) {
+                throw new IllegalArgumentException(
+                        options.file()
+                                + " looks like a cumulative histogram; if it is one, add the option 'cumulative'; otherwise, "
+                                + e.getMessage(),
+                        e);
+            }
             throw e;
         }
+    }
+
+    private static boolean risesAlongNamedBounds(ColumnLayout columns, DelayFileOptions options) {
+        return IntStream.range(0, columns.width())
+                .filter(bounds -> BucketTable.namesBounds(columns.name(bounds)))
+                .anyMatch(bounds -> IntStream.range(0, columns.width())
+                        .filter(counts -> counts != bounds)
+                        .anyMatch(counts ->
+                                new CumulativeDetector(new BucketTable(columns, options, bounds, counts)).rises()));
     }
 
     /** Refuses weights that look cumulative, and gives the summary's remark on those that only may be. */
@@ -123,16 +151,52 @@ final class CumulativeDetector {
         if (table.options().doubtsCumulative()) {
             detector.checkCounts();
         }
-        return detector.rises()
+        return detector.mayBeCumulative()
                 ? "; the weights never fall: if each includes those before it, add the option 'cumulative'"
                 : "";
     }
 
     private void checkCounts() {
         checkComplement();
-        if (isNamedCumulative() ? neverFalls() : rises() && (hasInfiniteBound || levelsOff() || endsAtWhole())) {
+        if (looksCumulative()) {
             throw refusalOfCounts();
         }
+    }
+
+    private boolean looksCumulative() {
+        if (isNamedCumulative()) {
+            return neverFalls() || risesInEachSeries();
+        }
+        return mayBeCumulative()
+                && (hasInfiniteBound || levelsOff() || endsAtWhole() || (isNamedLikeBuckets() && slowsDown()));
+    }
+
+    /** Weights that sum to 1 or 100 are probabilities, however they rise. */
+    private boolean mayBeCumulative() {
+        double sum = DoubleStream.of(counts).sum();
+        return rises() && Math.abs(sum - 1) > 1e-6 && Math.abs(sum - 100) > 1e-6;
+    }
+
+    /** Series that follow each other may have different bounds, so that their sums fall. */
+    private boolean risesInEachSeries() {
+        int[] continued = IntStream.range(1, rows.size())
+                .filter(i -> rows.get(i).bound() > rows.get(i - 1).bound())
+                .toArray();
+        return 2 * continued.length > rows.size()
+                && IntStream.of(continued)
+                        .allMatch(i -> rows.get(i).count() >= rows.get(i - 1).count());
+    }
+
+    private boolean isNamedLikeBuckets() {
+        return BUCKET.matcher(table.columns().name(table.bounds()) + " " + name).find();
+    }
+
+    private boolean slowsDown() {
+        return steps().anyMatch(step -> step >= 2 * lastStep());
+    }
+
+    private double lastStep() {
+        return last() - counts[counts.length - 2];
     }
 
     /** A CDF is read rightly as percentiles, but cumulative counts would be taken for percentages. */
@@ -168,23 +232,22 @@ final class CumulativeDetector {
     }
 
     private boolean neverFalls() {
-        return counts.length > 1 && steps().allMatch(step -> step >= 0);
+        return counts.length > 1 && steps().allMatch(step -> step >= -DIP * last());
     }
 
     private boolean rises() {
-        return neverFalls() && counts[0] < last();
+        return neverFalls() && counts[0] < (1 - DIP) * last();
     }
 
     private boolean levelsOff() {
-        double lastStep = last() - counts[counts.length - 2];
-        return counts.length >= MIN_LEVELLING_ROWS
-                && lastStep <= LEVEL * last()
-                && steps().anyMatch(step -> step > 2 * lastStep);
+        return counts.length >= MIN_LEVELLING_ROWS && lastStep() <= LEVEL * last() && slowsDown();
     }
 
-    /** Shares that end at 1 and sum to more are no probabilities. */
+    /** Shares that end at 1 or 100 % and sum to more are no probabilities. */
     private boolean endsAtWhole() {
-        return counts.length > 2 && last() == 1 && counts[counts.length - 2] > 0;
+        return counts.length > 2
+                && (last() == 1 || (last() == 100 && SHARE.matcher(name).find()))
+                && counts[counts.length - 2] > 0;
     }
 
     private DoubleStream steps() {

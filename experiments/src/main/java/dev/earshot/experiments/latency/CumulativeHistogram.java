@@ -113,7 +113,7 @@ final class CumulativeHistogram {
             if (bucket.count() < below) {
                 throw error(
                         bucket.line(),
-                        "the count is below that of a lower bound, so it is not cumulative; correct it, or leave out the option 'cumulative'");
+                        "the count is below that of a lower bound, so it is not cumulative; correct it, or give the option 'not cumulative'");
             }
             below = bucket.count();
         }

@@ -47,6 +47,8 @@ class CumulativeHistogramTest {
             count;le¶1000;0,008¶990;0,004¶700;0,002               :: s
             time,le,value¶17,2,7.0¶17,4,9.9¶17,8,10               :: ms, column le, weights value
             job,le,n¶a,2,70¶a,4,99¶a,8,100¶b,2,900                :: ms, metric a
+            upper_bound,n¶2,700¶4,990¶8,1000                      :: ms, weights n
+            rtt,percent¶2,70¶4,99¶8,100                           :: ms, weights percent
             upper,hits¶1,0¶2,700¶4,990¶8,1000                     :: ms, weights hits
             2 700¶4 990¶8 1000¶64 1000                            :: ms, column 1, weights 2
             bucket,n¶500us,0¶2ms,700¶4ms,990¶8ms,1000¶1s,1000     :: column bucket, weights n
@@ -106,9 +108,23 @@ class CumulativeHistogramTest {
         assertDistribution(SavedDelayFile.list(folder, text, options));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", textBlock = """
+            wifi,lte¶1,4¶2,5¶3,7                 :: ms, column lte
+            seq,rtt,le¶1,4,5¶2,7,10¶3,5,5        :: ms, column rtt
+            rtt,p¶1,0.1¶4,0.2¶5,0.35¶7,0.35      :: ms, weights p
+            bucket,n¶1,5¶4,5¶5,5¶7,5             :: ms, weights n
+            """)
+    void files_that_only_resemble_one_are_read_without_a_remark(String text, String options) {
+        DelayFile.Reading reading = SavedDelayFile.list(folder, text, options);
+
+        assertThat(SavedDelayFile.shares(reading)).containsKeys(4.0, 5.0, 7.0);
+        assertThat(reading.summary()).doesNotContain("cumulative");
+    }
+
     @Test
     void weights_that_merely_rise_are_weights_with_a_remark() {
-        DelayFile.Reading reading = SavedDelayFile.list(folder, "delay,count¶1,10¶2,20¶3,30¶4,40", "ms, weights count");
+        DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, weights count");
 
         assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
         assertThat(reading.summary()).endsWith("if each includes those before it, add the option 'cumulative'");
@@ -137,6 +153,8 @@ class CumulativeHistogramTest {
             le,count¶2,70¶4,29                       :: ms, cumulative   :: d:3: the count is below that of a lower bound
             le,count¶2,7¶4,9¶2,8¶4,12                :: ms, cumulative   :: d:4: the bound 2 is in line 2 too
             le,count¶2,0¶4,0¶+Inf,9                  :: ms, cumulative   :: no cumulative bucket with a finite bound
+            le,n¶2,700¶4,1001¶8,1000                 :: ms, weights n    :: looks like a cumulative histogram
+            le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
