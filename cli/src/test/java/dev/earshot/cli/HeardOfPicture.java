@@ -59,7 +59,11 @@ final class HeardOfPicture {
         for (int p = 0; p < run.n(); p++) {
             line("timeline", LEFT, rowOf(p), end, rowOf(p));
             text("name", LEFT / 2, rowOf(p) - 3, "p" + p);
-            text("field", LEFT / 2, rowOf(p) - 3 + LINE, "input " + run.schedule().inputs().get(p));
+            text(
+                    "field",
+                    LEFT / 2,
+                    rowOf(p) - 3 + LINE,
+                    "input " + run.schedule().inputs().get(p));
         }
         for (int round = 1; round <= run.last(); round++) {
             RunStep step = run.steps().get(round);
