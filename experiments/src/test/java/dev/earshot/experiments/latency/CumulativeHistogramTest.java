@@ -124,7 +124,8 @@ class CumulativeHistogramTest {
 
     @Test
     void weights_that_merely_rise_are_weights_with_a_remark() {
-        DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, weights count");
+        DelayFile.Reading reading =
+                SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, column bucket, weights count");
 
         assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
         assertThat(reading.summary()).endsWith("if each includes those before it, add the option 'cumulative'");
