@@ -15,6 +15,7 @@ import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
 import dev.earshot.experiments.report.Criterion;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
@@ -276,7 +277,7 @@ final class CompareCommand extends Question {
                     .map(pool -> ExperimentAnswer.LATENCY.estimate(pool, statistic))
                     .orElse("-")));
             row.add(runs.pool().map(ExperimentAnswer.LATENCY::max).orElse("-"));
-            row.add(Double.isNaN(runs.throughput()) ? "-" : ExperimentAnswer.number(runs.throughput()));
+            row.add(Double.isNaN(runs.throughput()) ? "-" : NumberText.number(runs.throughput()));
             rows.add(row);
         }
         return ExperimentAnswer.table(rows).indent(10);
@@ -336,8 +337,8 @@ final class CompareCommand extends Question {
                 ExperimentAnswer.LATENCY.estimate(
                                 sample.pool().orElseThrow(),
                                 criterion.statistic().orElseThrow()) + " ms";
-            case THROUGHPUT -> ExperimentAnswer.number(sample.throughput()) + "/s";
-            case DECIDED -> ExperimentAnswer.number(100 * sample.decided()) + " %";
+            case THROUGHPUT -> NumberText.number(sample.throughput()) + "/s";
+            case DECIDED -> NumberText.percent(sample.decided());
             case REFUTED -> sample.refuted() + " of " + Words.count(sample.runs(), "run");
         };
     }
@@ -350,7 +351,7 @@ final class CompareCommand extends Question {
         if (Double.isInfinite(nanos)) {
             return "undecided";
         }
-        return Double.isNaN(nanos) ? "-" : ExperimentAnswer.number(nanos / 1e6) + " ms";
+        return Double.isNaN(nanos) ? "-" : NumberText.number(nanos / 1e6) + " ms";
     }
 
     private static Map<String, Object> data(Compared one, Set<Criterion> worse) {

@@ -7,6 +7,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.Ranking;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
@@ -15,7 +16,6 @@ import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
-import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.specs.lockstep.Protocol;
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,7 +45,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     private static final List<String> LATENCY_COLUMNS =
             List.of("latency mean [95 %], ms", "p50", "p90", "p99", "p99.9", "max");
 
-    static final LatencyText LATENCY = new LatencyText(ExperimentAnswer::number);
+    static final LatencyText LATENCY = new LatencyText(NumberText::number);
 
     /**
      * The answer.
@@ -143,7 +142,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return settings == 0
                 ? ""
                 : "  undecided: " + summary.undecided() + " of " + summary.instances()
-                        + " instances reached the limit; --undecided allows " + number(100 * undecided)
+                        + " instances reached the limit; --undecided allows " + NumberText.number(100 * undecided)
                         + " %, which is exceeded in " + Words.count((int) settings, "setting") + "\n";
     }
 
@@ -175,10 +174,10 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             List<String> row = new ArrayList<>();
             varied.forEach(key -> row.add(setting.setting().texts().get(key)));
             row.add("" + setting.runs().size());
-            row.add(number(100 * setting.decided().orElseThrow().estimate()) + " %");
+            row.add(NumberText.percent(setting.decided().orElseThrow().estimate()));
             if (onlyMedians) {
                 row.add(setting.quantile(Metric.LATENCY, 0.5)
-                        .map(ExperimentAnswer::millis)
+                        .map(NumberText::millis)
                         .orElse(""));
             } else {
                 for (LatencyStatistic statistic : LatencyStatistic.REPORTED) {
@@ -192,11 +191,13 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             }
             for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
-                        .map(it -> number(it.estimate()))
+                        .map(it -> NumberText.number(it.estimate()))
                         .orElse(""));
             }
-            row.add(setting.messagesByPurpose(ExperimentAnswer::number));
-            row.add(setting.throughput().map(it -> number(it.estimate())).orElse(""));
+            row.add(setting.messagesByPurpose(NumberText::number));
+            row.add(setting.throughput()
+                    .map(it -> NumberText.number(it.estimate()))
+                    .orElse(""));
             if (someOverridden) {
                 row.add(setting.overrides());
             }
@@ -267,22 +268,5 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             text.append(line.toString().stripTrailing()).append('\n');
         }
         return text.toString();
-    }
-
-    private static String millis(Interval nanos) {
-        String estimate = number(nanos.estimate() / 1e6);
-        return nanos.isBounded()
-                ? estimate + " [" + number(nanos.low() / 1e6) + ", " + number(nanos.high() / 1e6) + "]"
-                : estimate;
-    }
-
-    /** Three digits or all before the point. */
-    static String number(double value) {
-        if (Double.isInfinite(value)) {
-            return value > 0 ? "inf" : "-inf";
-        }
-        return value == Math.rint(value) || Math.abs(value) >= 999.5
-                ? String.format(Locale.ROOT, "%.0f", value)
-                : String.format(Locale.ROOT, "%.3g", value);
     }
 }

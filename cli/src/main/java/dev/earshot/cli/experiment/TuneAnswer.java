@@ -8,6 +8,7 @@ import dev.earshot.experiments.Key;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.LatencyText;
+import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.report.Summary;
@@ -130,7 +131,7 @@ final class TuneAnswer {
                 .forEach((point, it) -> rows.add(List.of(
                         RuntimeHelp.marked(range.text(point), it.origins()),
                         "" + it.runs().size(),
-                        ExperimentAnswer.number(100 * it.decided().orElseThrow().estimate()) + " %",
+                        NumberText.percent(it.decided().orElseThrow().estimate()),
                         it.latencies()
                                 .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
                                 .orElse(""),
@@ -171,7 +172,7 @@ final class TuneAnswer {
             return lines;
         }
         double winner = result.winner().get();
-        String percent = ExperimentAnswer.number(100 * within) + " %";
+        String percent = NumberText.number(100 * within) + " %";
         if (!result.confirmed()) {
             CostRatio ratio = ratio(result, winner).orElseThrow();
             int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
