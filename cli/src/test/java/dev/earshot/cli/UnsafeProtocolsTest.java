@@ -28,7 +28,11 @@ class UnsafeProtocolsTest {
         assertThat(ran.out())
                 .contains("lowest mean latency for loss=0: FloodMin", WARNING)
                 .containsOnlyOnce("warning:");
-        assertThat(folder.resolve("e/report.html")).content().contains(WARNING);
+        assertThat(folder.resolve("e/report.html"))
+                .content()
+                .containsOnlyOnce(WARNING)
+                .containsPattern("class=\"headline\">[^<]*; FloodMin violated a claim in another setting")
+                .contains("! violates a claim");
     }
 
     @Test

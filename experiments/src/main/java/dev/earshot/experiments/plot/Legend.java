@@ -23,6 +23,7 @@ final class Legend {
                                 .filter(part -> !part.contains("=")
                                         || !settings.stream().allMatch(it -> it.contains(part)))
                                 .collect(Collectors.joining(", ")),
+                        line.style(),
                         line.points()))
                 .toList();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A plot of lines over numbers or categories. An infinite value is drawn as an unconnected cross at the upper edge. NaN
- * leaves a gap in its line. Non-finite ends of bars are omitted. Many lines are split into panels with the same axes. Long texts are
+ * leaves a gap in its line. Non-finite ends of bars are omitted. Its panels have the same axes. Long texts are
  * wrapped, and what follows " · " in the title is a subtitle.
  */
 public final class Plot {
@@ -28,12 +28,6 @@ public final class Plot {
     /** The least room for a category. */
     private static final int COLUMN = 18;
 
-    /** The most lines that one plot should have. It takes more, in more panels. */
-    public static final int MOST_SERIES = 8;
-
-    /** The most lines that a reader can tell apart in one panel. */
-    public static final int PANEL_SERIES = PlotPanel.MAX_SERIES;
-
     private final String title;
     private final String xLabel;
     private final String yLabel;
@@ -42,14 +36,32 @@ public final class Plot {
 
     private String yAxisName;
     private final Map<String, List<Series>> panels = new LinkedHashMap<>();
+    private final List<CsvLine> csvLines = new ArrayList<>();
     private List<String> categories = List.of();
     private boolean logX;
     private boolean logY;
     private boolean steps;
     private Optional<Double> top = Optional.empty();
 
-    /** A value and the bounds of its interval, which may be infinite. */
-    public record Point(double x, double y, double low, double high) {
+    private interface Drawing {
+        /** Gives the height that it took. */
+        double draw(Svg svg);
+    }
+
+    /** A line as the CSV names it. */
+    private record CsvLine(String panel, Series line) {}
+
+    /**
+     * A value and the bounds of its interval, which may be infinite.
+     *
+     * @param mark a sign beside it, which the subtitle explains; may be empty
+     */
+    public record Point(double x, double y, double low, double high, String mark) {
+        /** A value without a mark. */
+        public Point(double x, double y, double low, double high) {
+            this(x, y, low, high, "");
+        }
+
         /** A value without an interval. */
         public Point(double x, double y) {
             this(x, y, y, y);
@@ -107,20 +119,32 @@ public final class Plot {
         return this;
     }
 
-    /** Adds a line. */
-    public Plot line(String name, List<Point> points) {
-        return line("", name, points);
+    /** Adds a line to the panel with this name, which may be empty. */
+    public Plot line(String panel, String name, LineStyle style, List<Point> points) {
+        csvLines.add(new CsvLine(panel, drawn(panel, name, style, points)));
+        return this;
     }
 
-    /** Adds a line to the panel with this name. */
-    public Plot line(String panel, String name, List<Point> points) {
-        panels.computeIfAbsent(panel, key -> new ArrayList<>())
-                .add(new Series(
-                        name,
-                        points.stream()
-                                .filter(p -> Double.isFinite(p.x) && p.y != Double.NEGATIVE_INFINITY)
-                                .toList()));
+    /** Adds a line whose name has all its settings, so that the CSV needs no panel to identify it. */
+    public Plot fullyNamedLine(String panel, String name, LineStyle style, List<Point> points) {
+        csvLines.add(new CsvLine("", drawn(panel, name, style, points)));
         return this;
+    }
+
+    private Series drawn(String panel, String name, LineStyle style, List<Point> points) {
+        Series line = new Series(
+                name,
+                style,
+                points.stream()
+                        .filter(p -> Double.isFinite(p.x) && p.y != Double.NEGATIVE_INFINITY)
+                        .toList());
+        panels.computeIfAbsent(panel, key -> new ArrayList<>()).add(line);
+        return line;
+    }
+
+    /** The title, and then the subtitles. */
+    public List<String> titles() {
+        return List.of(title.split(SUBTITLE, -1));
     }
 
     /** Whether there is nothing to draw. */
@@ -130,27 +154,45 @@ public final class Plot {
 
     /** The plot as an SVG document. */
     public String svg() {
-        int width = Math.max(WIDTH, 120 + COLUMN * categories.size());
+        int width = widened(WIDTH);
+        return picture(width, svg -> draw(svg, width));
+    }
+
+    /** Each panel as an SVG document without the titles, of at least this width, for a page to arrange. */
+    public List<String> panelSvgs(int least) {
+        int width = widened(least);
+        if (isEmpty()) {
+            return List.of(picture(width, svg -> drawEmpty(svg, width, 0)));
+        }
+        return panels(width).stream()
+                .map(panel -> picture(width, svg -> panel.draw(svg, 0)))
+                .toList();
+    }
+
+    private int widened(int width) {
+        return Math.max(width, 120 + COLUMN * categories.size());
+    }
+
+    private String picture(int width, Drawing drawing) {
         // the height is known only after drawing
-        double height = draw(new Svg(width, 0, title), width);
-        Svg svg = new Svg(width, height, title);
-        draw(svg, width);
+        Svg svg = new Svg(width, drawing.draw(new Svg(width, 0, title)), title);
+        drawing.draw(svg);
         return svg.toString();
     }
 
     /** The points as CSV, in the units of the axes. */
     public String csv() {
         StringBuilder text = new StringBuilder("panel,line," + quoted(xLabel) + "," + quoted(yLabel) + ",low,high\n");
-        panels.forEach((panel, lines) -> lines.forEach(line -> measured(line)
+        csvLines.forEach(row -> measured(row.line())
                 .forEach(it -> text.append(String.join(
                                 ",",
-                                quoted(panel),
-                                quoted(line.name()),
+                                quoted(row.panel()),
+                                quoted(row.line().name()),
                                 categories.isEmpty() ? plain(it.x) : quoted(categories.get((int) it.x)),
                                 plain(it.y),
                                 plain(it.low),
                                 plain(it.high)))
-                        .append('\n'))));
+                        .append('\n')));
         return text.toString();
     }
 
@@ -167,32 +209,37 @@ public final class Plot {
     /** Gives the height that it took. */
     private double draw(Svg svg, int width) {
         double bottom = 2;
-        String[] parts = title.split(SUBTITLE, -1);
-        for (int i = 0; i < parts.length; i++) {
+        List<String> parts = titles();
+        for (int i = 0; i < parts.size(); i++) {
             double size = i == 0 ? TITLE_SIZE * TextWidths.BOLD : TextWidths.SIZE;
             String style = i == 0 ? "font-size=\"" + TITLE_SIZE + "\" font-weight=\"600\" " : "";
-            for (String line : TextWidths.wrap(parts[i], size, width - 2.0 * MARGIN)) {
+            for (String line : TextWidths.wrap(parts.get(i), size, width - 2.0 * MARGIN)) {
                 bottom += 18;
                 svg.text(MARGIN, bottom, "start", style + "fill=\"#1d2126\"", line);
             }
         }
         if (isEmpty()) {
-            svg.text(width / 2.0, bottom + 60, "middle", "fill=\"#5c6570\"", "nothing was measured");
-            return bottom + 120;
+            return drawEmpty(svg, width, bottom);
         }
+        bottom += 6;
+        for (PlotPanel panel : panels(width)) {
+            bottom = panel.draw(svg, bottom);
+        }
+        return bottom;
+    }
+
+    private static double drawEmpty(Svg svg, int width, double top) {
+        svg.text(width / 2.0, top + 60, "middle", "fill=\"#5c6570\"", "nothing was measured");
+        return top + 120;
+    }
+
+    private List<PlotPanel> panels(int width) {
         Axis y = yAxis();
         PlotPanel.Frame frame = new PlotPanel.Frame(
                 xAxis(PlotPanel.margin(yAxisName, y), width - RIGHT), y, xAxisName, yAxisName, categories, steps);
-        bottom += 6;
-        for (Map.Entry<String, List<Series>> panel : panels.entrySet()) {
-            List<Series> lines = Legend.ofDifferences(panel.getValue());
-            int count = (lines.size() + PANEL_SERIES - 1) / PANEL_SERIES;
-            for (int i = 0; i < count; i++) {
-                List<Series> part = lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count);
-                bottom = new PlotPanel(frame, panel.getKey(), part).draw(svg, bottom);
-            }
-        }
-        return bottom;
+        return panels.entrySet().stream()
+                .map(panel -> new PlotPanel(frame, panel.getKey(), Legend.ofDifferences(panel.getValue())))
+                .toList();
     }
 
     private Stream<Point> points() {

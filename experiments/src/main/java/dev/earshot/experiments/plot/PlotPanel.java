@@ -13,10 +13,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record PlotPanel(Frame frame, String name, List<Series> series) {
-    /** From the palette of M. Okabe and K. Ito, "Color universal design", 2008. */
-    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#000000", "#009e73", "#cc79a7");
-
-    private static final List<String> DASHES = List.of("", "7 3", "2 3", "9 3 2 3", "12 4");
     private static final String INK = "fill=\"#1d2126\"";
     private static final String GREY = "fill=\"#4a5158\"";
     private static final int HEIGHT = 260;
@@ -28,11 +24,8 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
     /** Categories that need more lines than this are written upwards. */
     private static final int MAX_CATEGORY_LINES = 5;
 
-    /** The most lines in one. */
-    static final int MAX_SERIES = COLOURS.size();
-
     /** A line with its name. */
-    record Series(String name, List<Point> points) {}
+    record Series(String name, LineStyle style, List<Point> points) {}
 
     /**
      * What the panels of a plot share.
@@ -173,9 +166,9 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
                 at = left;
             }
             if (frame.categories().isEmpty()) {
-                svg.line(at, row - 4, at + 26, row - 4, stroke(i));
+                svg.line(at, row - 4, at + 26, row - 4, series.get(i).style().stroke());
             }
-            marker(svg, at + 13, row - 4, i);
+            series.get(i).style().marker(svg, at + 13, row - 4);
             List<String> lines = TextWidths.wrap(series.get(i).name(), TextWidths.SIZE, frame.width() - SAMPLE);
             for (int k = 0; k < lines.size(); k++) {
                 svg.text(at + SAMPLE, row + k * TextWidths.LINE, "start", INK, lines.get(k));
@@ -206,7 +199,8 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
                 continue;
             }
             if (Double.isInfinite(point.y())) {
-                cross(svg, px, y.last(), index);
+                cross(svg, px, y.last(), one.style());
+                mark(svg, point, px, y.last() + 12, one.style());
                 broken = true;
                 continue;
             }
@@ -222,27 +216,28 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
             broken = false;
             if (!frame.steps() || px >= nextMarker) {
                 nextMarker = px + MARKER_DISTANCE;
-                bar(svg, point, px, index, y);
-                marker(svg, px, py, index);
+                bar(svg, point, px, one.style(), y);
+                one.style().marker(svg, px, py);
+                mark(svg, point, px, py, one.style());
             }
         }
-        svg.path(path.toString(), "fill=\"none\" " + stroke(index));
+        svg.path(path.toString(), "fill=\"none\" " + one.style().stroke());
     }
 
-    private static void cross(Svg svg, double px, double top, int index) {
+    private static void cross(Svg svg, double px, double top, LineStyle style) {
         svg.path(
                 "M" + Svg.number(px - 4) + " " + Svg.number(top - 4) + "l8 8m0 -8l-8 8",
-                "fill=\"none\" " + stroke(index));
+                "fill=\"none\" " + style.solid(1.8));
     }
 
-    private static void bar(Svg svg, Point point, double px, int index, Axis y) {
+    private static void bar(Svg svg, Point point, double px, LineStyle line, Axis y) {
         // a single run has no bound on either side
         if (point.low() == point.high() || !(Double.isFinite(point.low()) || Double.isFinite(point.high()))) {
             return;
         }
         double from = y.at(Double.isFinite(point.low()) ? Math.max(y.low(), point.low()) : y.low());
         double to = y.at(Double.isFinite(point.high()) ? Math.min(y.high(), point.high()) : y.high());
-        String style = "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.2\"";
+        String style = line.solid(1.2);
         svg.line(px, from, px, to, style);
         if (Double.isFinite(point.low())) {
             svg.line(px - 3, from, px + 3, from, style);
@@ -252,24 +247,9 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
         }
     }
 
-    private static String stroke(int index) {
-        String dash = DASHES.get(index);
-        return "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.8\""
-                + (dash.isEmpty() ? "" : " stroke-dasharray=\"" + dash + "\"");
-    }
-
-    /** Shapes and fillings differ too, for print in grey and for colour-blind readers. */
-    private static void marker(Svg svg, double x, double y, int index) {
-        String shape = switch (index) {
-            case 0 -> "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0";
-            case 1 -> "m-3.2 -3.2h6.4v6.4h-6.4z";
-            case 2 -> "m0 -4.2l4 7h-8z";
-            case 4 -> "m0 4.2l4 -7h-8z";
-            default -> "m0 -4.4l4.4 4.4l-4.4 4.4l-4.4 -4.4z";
-        };
-        svg.path(
-                "M" + Svg.number(x) + " " + Svg.number(y) + shape,
-                "stroke=\"" + COLOURS.get(index) + "\" stroke-width=\"1.3\" fill=\""
-                        + (index % 2 == 0 ? COLOURS.get(index) : "#ffffff") + "\"");
+    private static void mark(Svg svg, Point point, double x, double y, LineStyle style) {
+        if (!point.mark().isEmpty()) {
+            svg.text(x + 5, y - 5, "start", "fill=\"" + style.colour() + "\"", point.mark());
+        }
     }
 }

@@ -20,20 +20,22 @@ public final class ExperimentReport {
     public static void write(Summary summary, Path folder, Map<String, String> environment) {
         Map<String, Plot> plots = TimeSeriesPlots.of(summary);
         plots.putAll(Plots.of(summary));
+        Plot main = MainPlot.of(summary, plots);
         try {
             Path pictures = Files.createDirectories(folder.resolve("plots"));
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
-                AtomicFile.write(
-                        pictures.resolve(plot.getKey() + ".svg"),
-                        plot.getValue().svg());
-                AtomicFile.write(
-                        pictures.resolve(plot.getKey() + ".csv"),
-                        plot.getValue().csv());
+                save(plot.getValue(), pictures, plot.getKey());
             }
-            AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, plots, environment));
+            save(main, pictures, "main");
+            AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, main, plots, environment));
         } catch (IOException e) {
             throw new UncheckedIOException("the report cannot be written to " + folder, e);
         }
+    }
+
+    private static void save(Plot plot, Path folder, String name) throws IOException {
+        AtomicFile.write(folder.resolve(name + ".svg"), plot.svg());
+        AtomicFile.write(folder.resolve(name + ".csv"), plot.csv());
     }
 
     /**

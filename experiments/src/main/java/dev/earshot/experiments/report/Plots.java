@@ -2,6 +2,7 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Plot.Point;
 import dev.earshot.experiments.run.Metric;
@@ -23,7 +24,12 @@ import java.util.stream.IntStream;
  * The plots of an experiment by the names of their files: figures along one key, a line for each setting of the others.
  */
 final class Plots {
+    static final String TAIL = "tail";
+
     private static final int STEPS = 200;
+
+    /** Figures that differ by more than this factor get a logarithmic axis. */
+    private static final int MAX_LINEAR_SPREAD = 30;
 
     /** What a y axis shows, and the column that holds it in the plot's CSV file. */
     private enum Quantity {
@@ -51,16 +57,13 @@ final class Plots {
     /** Lines that go into one plot, by what the plot is for and what the line is for. */
     private final Map<String, Map<String, List<SettingSummary>>> facets = new LinkedHashMap<>();
 
-    /** The keys by which the lines of a plot are split into panels, and those that tell the lines of a panel apart. */
-    private final List<Key> panelKeys;
-
-    private final List<Key> lineKeys;
+    private final PlotLayout layout;
     private final boolean numeric;
     private final boolean lacksHistograms;
     private final List<String> xs;
     private final Map<String, Plot> plots = new LinkedHashMap<>();
 
-    private Plots(Summary summary) {
+    Plots(Summary summary) {
         this.experiment = summary.experiment();
         this.x = experiment.x();
         this.lacksHistograms = summary.lacksHistograms();
@@ -73,26 +76,12 @@ final class Plots {
                                 .distinct()
                                 .count()
                         <= 1;
-        List<Key> others = experiment.varied().stream().filter(key -> key != x).toList();
-        int split = 0;
-        while (lines(others.subList(split, others.size())) > Plot.MOST_SERIES) {
-            split++;
-        }
-        int inner = split;
-        while (inner < others.size() - 1 && lines(others.subList(inner, others.size())) > Plot.PANEL_SERIES) {
-            inner++;
-        }
-        this.panelKeys = others.subList(split, inner);
-        this.lineKeys = others.subList(inner, others.size());
+        this.layout = new PlotLayout(experiment);
         for (SettingSummary setting : summary.settings()) {
-            facets.computeIfAbsent(label(setting, others.subList(0, split)), key -> new LinkedHashMap<>())
-                    .computeIfAbsent(label(setting, others.subList(split, others.size())), key -> new ArrayList<>())
+            facets.computeIfAbsent(label(setting, layout.fileKeys()), key -> new LinkedHashMap<>())
+                    .computeIfAbsent(label(setting, layout.keysWithinFile()), key -> new ArrayList<>())
                     .add(setting);
         }
-    }
-
-    private int lines(List<Key> keys) {
-        return keys.stream().mapToInt(key -> experiment.axes().get(key).size()).reduce(1, (a, b) -> a * b);
     }
 
     /** The plots, by the names of their files without endings. */
@@ -171,7 +160,7 @@ final class Plots {
                     "Decision latency, median of run medians" + of,
                     Quantity.LATENCY,
                     lines,
-                    setting -> setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis),
+                    Plots::medianOfRuns,
                     null);
         } else {
             distribution(file, of, lines);
@@ -212,11 +201,35 @@ final class Plots {
                 "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
                 Quantity.LATENCY,
                 lines,
-                setting -> setting.latencies()
-                        .map(pool -> pool.isLowerBound(statistic) && !setting.decides()
-                                ? Interval.unbounded(Double.POSITIVE_INFINITY)
-                                : millis(pool.interval(statistic))),
+                setting -> pooled(setting, statistic),
                 null);
+    }
+
+    /** The mean latency of these lines in one plot, or the median where runs lack histograms. */
+    Plot markedLatency(String title, Map<String, List<SettingSummary>> lines, Function<SettingSummary, String> mark) {
+        Function<SettingSummary, Optional<Interval>> figure =
+                lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, LatencyStatistic.MEAN);
+        Plot plot = plot(title, Quantity.LATENCY);
+        for (List<SettingSummary> line : lines.values()) {
+            SettingSummary first = line.get(0);
+            plot.line(
+                    label(first, layout.mainPanelKeys()),
+                    label(first, layout.lineKeys()),
+                    layout.line(first),
+                    points(line, figure, mark));
+        }
+        return spread(lines, figure) > MAX_LINEAR_SPREAD ? plot.logarithmicY() : plot;
+    }
+
+    private static Optional<Interval> medianOfRuns(SettingSummary setting) {
+        return setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis);
+    }
+
+    private static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
+        return setting.latencies()
+                .map(pool -> pool.isLowerBound(statistic) && !setting.decides()
+                        ? Interval.unbounded(Double.POSITIVE_INFINITY)
+                        : millis(pool.interval(statistic)));
     }
 
     private static Interval millis(Interval nanos) {
@@ -239,11 +252,15 @@ final class Plots {
         Plot plot = plot(title, quantity);
         if (top != null) {
             plot.upTo(top);
-        } else if (spread(lines, figure) > 30) {
+        } else if (spread(lines, figure) > MAX_LINEAR_SPREAD) {
             plot.logarithmicY();
         }
         for (List<SettingSummary> line : lines.values()) {
-            plot.line(label(line.get(0), panelKeys), label(line.get(0), lineKeys), points(line, figure));
+            plot.line(
+                    label(line.get(0), layout.panelKeys()),
+                    label(line.get(0), layout.lineKeys()),
+                    layout.line(line.get(0)),
+                    points(line, figure));
         }
         plots.put(file, plot);
     }
@@ -282,10 +299,18 @@ final class Plots {
     }
 
     private List<Point> points(List<SettingSummary> settings, Function<SettingSummary, Optional<Interval>> figure) {
+        return points(settings, figure, setting -> "");
+    }
+
+    private List<Point> points(
+            List<SettingSummary> settings,
+            Function<SettingSummary, Optional<Interval>> figure,
+            Function<SettingSummary, String> mark) {
         List<Point> points = new ArrayList<>();
         for (SettingSummary setting : settings) {
             figure.apply(setting)
-                    .ifPresent(it -> points.add(new Point(at(setting), it.estimate(), it.low(), it.high())));
+                    .ifPresent(it -> points.add(
+                            new Point(at(setting), it.estimate(), it.low(), it.high(), mark.apply(setting))));
         }
         if (numeric) {
             points.sort((a, b) -> Double.compare(a.x(), b.x()));
@@ -319,8 +344,15 @@ final class Plots {
             String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
             Plot plot = plot("Part of the rounds in which a predicate held" + what, Quantity.HELD)
                     .upTo(1);
-            Metric.PREDICATES.forEach((metric, name) -> plot.line(
-                    name, points(line.getValue(), setting -> setting.proportion(metric, Metric.ROUNDS_SEEN))));
+            LineStyle style = layout.line(line.getValue().get(0));
+            int pattern = 0;
+            for (Map.Entry<Metric, String> predicate : Metric.PREDICATES.entrySet()) {
+                plot.line(
+                        "",
+                        predicate.getValue(),
+                        style.withPattern(pattern++),
+                        points(line.getValue(), setting -> setting.proportion(predicate.getKey(), Metric.ROUNDS_SEEN)));
+            }
             plots.put("predicates" + file + (lines.size() == 1 ? "" : "-" + number), plot);
         }
     }
@@ -343,18 +375,21 @@ final class Plots {
                     .inSteps()
                     .logarithmicX()
                     .upTo(1);
-            List<SettingSummary> settings = line.getValue();
-            for (int i = 0; i < Math.min(settings.size(), Plot.MOST_SERIES); i++) {
-                // as many lines as can be told apart, spread over all
-                int shown = Math.min(settings.size(), Plot.MOST_SERIES);
-                SettingSummary setting = settings.get(shown == 1 ? 0 : i * (settings.size() - 1) / (shown - 1));
+            for (SettingSummary setting : line.getValue()) {
                 String name = x.word() + "=" + setting.setting().texts().get(x);
-                setting.latencies().map(PooledLatencies::all).ifPresent(all -> {
-                    plot.line(name, ecdf(all));
-                    tail.line(name, tail(all, setting.setting().limit().toNanos()));
-                });
+                layout.curve(setting)
+                        .ifPresent(style -> setting.latencies()
+                                .map(PooledLatencies::all)
+                                .ifPresent(all -> {
+                                    plot.line("", name, style, ecdf(all));
+                                    tail.line(
+                                            "",
+                                            name,
+                                            style,
+                                            tail(all, setting.setting().limit().toNanos()));
+                                }));
             }
-            plots.put("tail" + file + (lines.size() == 1 ? "" : "-" + number), tail);
+            plots.put(TAIL + file + (lines.size() == 1 ? "" : "-" + number), tail);
             plots.put("ecdf" + file + (lines.size() == 1 ? "" : "-" + number), plot);
         }
     }

@@ -26,7 +26,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
     /** The answer for a setting that {@link #violates}. */
     static final String VIOLATES = "violates a claim";
 
-    private static final double TOLERANCE = 0.05;
+    static final double TOLERANCE = 0.05;
 
     /** One for each setting of the other keys; none if the experiment has nothing to rank. */
     public static List<Ranking> of(Summary summary) {

@@ -1,5 +1,7 @@
 package dev.earshot.experiments.report;
 
+import static dev.earshot.experiments.report.NumberText.number;
+
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
@@ -10,7 +12,6 @@ import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.CostRatio;
-import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
@@ -34,7 +35,7 @@ final class ReportPage {
     /** Longer tables are not read; the rest is in summary.json. */
     private static final int MOST_ROWS = 400;
 
-    private static final LatencyText LATENCY = new LatencyText(ReportPage::number);
+    private static final LatencyText LATENCY = new LatencyText(NumberText::number);
 
     private final Summary summary;
     private final Experiment experiment;
@@ -50,13 +51,13 @@ final class ReportPage {
     }
 
     /** The page. */
-    static String of(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
+    static String of(Summary summary, Plot main, Map<String, Plot> plots, Map<String, String> environment) {
         ReportPage page = new ReportPage(summary, plots, environment);
-        page.write();
+        page.write(main);
         return page.out.toString();
     }
 
-    private void write() {
+    private void write(Plot main) {
         out.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
                 .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
@@ -70,12 +71,14 @@ final class ReportPage {
         if (!experiment.question().isEmpty()) {
             paragraph(experiment.question(), "question");
         }
+        paragraph(Headline.of(summary), "headline");
+        out.append(PlotFigure.ofMain(main));
         head();
         best();
         latencies();
-        plots();
         table();
         proved();
+        plots();
         timeline();
         setting();
         out.append("</main>\n</body>\n</html>\n");
@@ -91,6 +94,7 @@ final class ReportPage {
         tile(undecided, "undecided");
         tile(broken, "with a false claim");
         out.append("</ul>\n");
+        warnings().forEach(line -> paragraph(line, "warning"));
         summary.help().forEach(line -> paragraph(line, "told"));
         if (summary.sum(Metric.COLD) > 0) {
             paragraph(
@@ -105,6 +109,10 @@ final class ReportPage {
                         + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
                         + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
                 "muted");
+    }
+
+    private List<String> warnings() {
+        return UnsafeProtocols.warnings(summary.settings(), experiment.varied());
     }
 
     private String checked() {
@@ -175,7 +183,7 @@ final class ReportPage {
     private void warnOfHelp(Ranking ranking) {
         ranking.winner(LatencyStatistic.MEAN)
                 .flatMap(best -> RuntimeHelp.warning("the fastest setting (" + label(best) + ")", best.origins()))
-                .ifPresent(warning -> paragraph(warning, "told"));
+                .ifPresent(warning -> paragraph(warning, "warning"));
     }
 
     private void ranking(Ranking ranking) {
@@ -194,17 +202,14 @@ final class ReportPage {
             row(
                     ranking.label().isEmpty() ? "all" : ranking.label(),
                     ranking.valueOfX(it),
-                    share(it),
+                    it.decided()
+                            .map(part -> NumberText.percent(part.estimate()))
+                            .orElse(""),
                     latency(it, LatencyStatistic.MEAN),
                     ratio.map(CostRatio::text).orElse(""),
                     ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : "left out"),
                     lowest.getOrDefault(it.setting(), ""));
         }
-    }
-
-    /** Rounded down, so that 100 % means all. */
-    private static String share(SettingSummary setting) {
-        return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
     }
 
     private static String latency(SettingSummary setting, LatencyStatistic statistic) {
@@ -225,16 +230,13 @@ final class ReportPage {
             row(cells.toArray(String[]::new));
         }
         close();
-        summary.notes().forEach(note -> paragraph(note, "muted"));
+        List<String> above = warnings();
+        summary.notes().stream().filter(note -> !above.contains(note)).forEach(note -> paragraph(note, "muted"));
     }
 
     private void plots() {
         out.append("<h2>Plots</h2>\n<div class=\"plots\">\n");
-        plots.forEach((file, plot) -> out.append("<figure id=\"plot-")
-                .append(text(file))
-                .append("\">")
-                .append(plot.svg())
-                .append("</figure>\n"));
+        plots.forEach((file, plot) -> out.append(PlotFigure.of(file, plot)));
         out.append("</div>\n");
         paragraph(
                 "Each plot is an SVG file of its own in the folder plots beside this page, with its data as CSV.",
@@ -256,6 +258,7 @@ final class ReportPage {
                 "closed by timeout",
                 "late messages",
                 "early",
+                "overridden",
                 "fell back",
                 "results told");
         for (SettingSummary setting : shown()) {
@@ -263,18 +266,19 @@ final class ReportPage {
             row(
                     label(setting),
                     "" + setting.runs().size(),
-                    setting.decided().map(ReportPage::percent).orElse(""),
+                    setting.decided().map(NumberText::percent).orElse(""),
                     setting.quantile(Metric.LATENCY, 0.5)
-                            .map(ReportPage::millis)
+                            .map(NumberText::millis)
                             .orElse(""),
                     estimate(setting, Metric.ROUNDS),
                     estimate(setting, Metric.PHASES),
                     estimate(setting, Metric.MESSAGES),
-                    setting.messagesByPurpose(ReportPage::number),
+                    setting.messagesByPurpose(NumberText::number),
                     setting.throughput().map(it -> number(it.estimate())).orElse(""),
-                    closings == 0 ? "" : number(100 * setting.sum(Metric.TIMEOUT) / closings) + " %",
+                    closings == 0 ? "" : NumberText.percent(setting.sum(Metric.TIMEOUT) / closings),
                     number(setting.sum(Metric.LATE)),
                     number(setting.sum(Metric.EARLY)),
+                    setting.overrides(),
                     setting.fallbacks(),
                     ToldResults.share(setting.origins()));
         }
@@ -310,12 +314,12 @@ final class ReportPage {
                     label(setting),
                     assumed.isEmpty() ? "nothing" : assumed,
                     setting.proportion(Metric.KEPT, Metric.WATCHED)
-                            .map(ReportPage::percent)
+                            .map(NumberText::percent)
                             .orElse("not looked at"),
                     spec.terminations().isEmpty()
                             ? "none stated"
                             : spec.terminations().get(0).name(),
-                    setting.good().map(ReportPage::percent).orElse(""),
+                    setting.good().map(NumberText::percent).orElse(""),
                     setting.quantile(Metric.UNTIL_GOOD, 0.5)
                             .map(it -> Double.isInfinite(it.estimate())
                                     ? "none in the median instance"
@@ -354,8 +358,8 @@ final class ReportPage {
                         + (label.isEmpty() ? "" : " of " + label)
                         + ", seed "
                         + run.seed()
-                        + ". A lane is a process, a box a round, green if it was closed because enough was heard,"
-                        + " orange by its timeout, blue to catch up; a line is a message of a round that arrives, and a red"
+                        + ". A lane is a process, a box a round, empty if it was closed because enough was heard,"
+                        + " strongly shaded by its timeout, faintly to catch up; a line is a message of a round that arrives, and a thick"
                         + " bar a result. Point at a box to see its heard-of set.",
                 "muted");
         out.append("<figure class=\"wide\" id=\"timeline\">")
@@ -410,27 +414,6 @@ final class ReportPage {
 
     private static String text(String words) {
         return Svg.escaped(words);
-    }
-
-    private static String millis(Interval nanos) {
-        String estimate = number(nanos.estimate() / 1e6);
-        return nanos.isBounded()
-                ? estimate + " [" + number(nanos.low() / 1e6) + ", " + number(nanos.high() / 1e6) + "]"
-                : estimate;
-    }
-
-    private static String percent(Interval part) {
-        return number(100 * part.estimate()) + " % [" + number(100 * part.low()) + ", " + number(100 * part.high())
-                + "]";
-    }
-
-    private static String number(double value) {
-        if (Double.isInfinite(value)) {
-            return value > 0 ? "∞" : "−∞";
-        }
-        return Math.abs(value) >= 999.5 || value == Math.rint(value)
-                ? String.format(Locale.ROOT, "%,.0f", value)
-                : String.format(Locale.ROOT, "%.3g", value);
     }
 
     private static String style() {

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Plot.Point;
 import dev.earshot.experiments.run.TimeSeries;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
 /** Latency, throughput and the timeout over the time of a run, with a line for each setting that has a duration. */
 @NullMarked
 final class TimeSeriesPlots {
+    static final String LATENCY = "latency-over-time";
+
     private TimeSeriesPlots() {}
 
     /** The plots, by the names of their files without endings. */
@@ -25,20 +28,32 @@ final class TimeSeriesPlots {
         Plot timeout = plot("Mean timeout that rounds were given", "ms")
                 .namingY("timeout in ms")
                 .logarithmicY();
+        PlotLayout layout = new PlotLayout(summary.experiment());
         for (SettingSummary setting : summary.settings()) {
             List<TimeSeries> runs = setting.runs().stream()
                     .flatMap(run -> run.measured().series().stream())
                     .toList();
             if (!runs.isEmpty()) {
                 String name = Plots.label(setting, summary.experiment().varied());
+                String panel = layout.fitsAllCurves() ? Plots.label(setting, layout.others()) : name;
+                LineStyle style = layout.curve(setting).orElse(layout.line(setting));
                 double step = setting.setting().parameters().design().duration() / 1e9 / TimeSeries.INTERVALS;
-                latency.line(name, points(step, i -> sum(runs, i, Sum.LATENCY) / sum(runs, i, Sum.PROPOSED) / 1e6));
-                throughput.line(name, points(step, i -> sum(runs, i, Sum.DECIDED) / runs.size() / step));
-                timeout.line(name, points(step, i -> sum(runs, i, Sum.TIMEOUT) / sum(runs, i, Sum.ARMED) / 1e6));
+                latency.fullyNamedLine(
+                        panel,
+                        name,
+                        style,
+                        points(step, i -> sum(runs, i, Sum.LATENCY) / sum(runs, i, Sum.PROPOSED) / 1e6));
+                throughput.fullyNamedLine(
+                        panel, name, style, points(step, i -> sum(runs, i, Sum.DECIDED) / runs.size() / step));
+                timeout.fullyNamedLine(
+                        panel,
+                        name,
+                        style,
+                        points(step, i -> sum(runs, i, Sum.TIMEOUT) / sum(runs, i, Sum.ARMED) / 1e6));
             }
         }
         Map<String, Plot> plots = new LinkedHashMap<>();
-        plots.put("latency-over-time", latency);
+        plots.put(LATENCY, latency);
         plots.put("throughput-over-time", throughput);
         plots.put("timeout-over-time", timeout);
         plots.values().removeIf(Plot::isEmpty);

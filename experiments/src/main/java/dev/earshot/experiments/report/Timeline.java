@@ -121,7 +121,7 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
                         lane(p) - 15,
                         4,
                         30,
-                        "fill=\"#d55e00\"",
+                        "fill=\"#1d2126\"",
                         "p" + p + " has a result at " + millis(decided[p]));
             }
         }
@@ -137,7 +137,7 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
                         lane(message.from),
                         x(message.due, end),
                         lane(message.to),
-                        "stroke=\"#0072b2\" stroke-opacity=\"0.45\"");
+                        "stroke=\"#4a5158\" stroke-opacity=\"0.45\"");
             }
         }
     }
@@ -146,16 +146,16 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
         double from = x(box.from, end);
         double width = Math.max(1.5, x(box.to, end) - from - 1);
         String colour = switch (box.cause) {
-            case ENOUGH -> "#cfe8dc";
-            case TIMEOUT -> "#fbdcc4";
-            case CATCH_UP -> "#dfe3f5";
+            case ENOUGH -> "#ffffff";
+            case TIMEOUT -> "#a9afb6";
+            case CATCH_UP -> "#e3e5e8";
         };
         svg.box(
                 from,
                 lane(box.process) - BOX / 2.0,
                 width,
                 BOX,
-                "fill=\"" + colour + "\" stroke=\"#8a929b\" stroke-width=\"0.7\"",
+                "fill=\"" + colour + "\" stroke=\"#4a5158\" stroke-width=\"0.7\"",
                 "p" + box.process + ", round " + box.round + " ("
                         + protocol.roundName(box.round) + "): heard of " + box.heard
                         + ", from "

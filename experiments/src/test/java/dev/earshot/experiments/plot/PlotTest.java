@@ -1,5 +1,6 @@
 package dev.earshot.experiments.plot;
 
+import static dev.earshot.experiments.plot.LineStyle.NEUTRAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.experiments.plot.Plot.Point;
@@ -54,7 +55,8 @@ class PlotTest {
 
     @Test
     void categories_are_not_joined_by_lines_and_are_named_in_the_data() {
-        Plot plot = new Plot("t", "x", "ms").line("a", List.of(new Plot.Point(0, 2, 1, 3), new Plot.Point(1, 0.5)));
+        Plot plot = new Plot("t", "x", "ms")
+                .line("", "a", NEUTRAL, List.of(new Plot.Point(0, 2, 1, 3), new Plot.Point(1, 0.5)));
 
         assertThat(plot.svg()).containsPattern("[0-9]L[0-9]");
         assertThat(plot.over(List.of("f(1, 2)", "g")).svg()).doesNotContainPattern("[0-9]L[0-9]");
@@ -64,8 +66,12 @@ class PlotTest {
     @Test
     void what_is_not_finite_is_left_out_and_names_do_not_become_markup() throws Exception {
         String svg = new Plot("a < b & \"c\"", "x", "y")
-                .line("<script>", List.of(new Point(1, 1, 0.5, Double.POSITIVE_INFINITY), new Point(2, Double.NaN)))
-                .line("b", List.of(new Point(1, Double.POSITIVE_INFINITY), new Point(3, 2)))
+                .line(
+                        "",
+                        "<script>",
+                        NEUTRAL,
+                        List.of(new Point(1, 1, 0.5, Double.POSITIVE_INFINITY), new Point(2, Double.NaN)))
+                .line("", "b", NEUTRAL, List.of(new Point(1, Double.POSITIVE_INFINITY), new Point(3, 2)))
                 .logarithmicX()
                 .logarithmicY()
                 .svg();
@@ -81,6 +87,8 @@ class PlotTest {
         String some = new Plot("t", "x", "y")
                 .line(
                         "",
+                        "",
+                        NEUTRAL,
                         List.of(
                                 new Point(1, 5),
                                 new Point(2, Double.POSITIVE_INFINITY),
@@ -88,7 +96,7 @@ class PlotTest {
                                 new Point(4, 8)))
                 .svg();
         String none = new Plot("t", "x", "y")
-                .line("", List.of(new Point(1, Double.POSITIVE_INFINITY)))
+                .line("", "", NEUTRAL, List.of(new Point(1, Double.POSITIVE_INFINITY)))
                 .svg();
 
         parsed(some);
@@ -103,7 +111,7 @@ class PlotTest {
 
     @Test
     void a_plot_without_points_says_so() throws Exception {
-        String svg = new Plot("t", "x", "y").line("a", List.of()).svg();
+        String svg = new Plot("t", "x", "y").line("", "a", NEUTRAL, List.of()).svg();
 
         parsed(svg);
         assertThat(svg).contains("nothing was measured");
@@ -117,10 +125,10 @@ class PlotTest {
     }
 
     @Test
-    void many_lines_are_split_into_panels_with_the_same_axes() throws Exception {
+    void panels_have_the_same_axes() throws Exception {
         Plot plot = new Plot("t", "across", "up");
         for (int i = 0; i < 11; i++) {
-            plot.line("line " + i, List.of(new Point(1, 10 * i)));
+            plot.line("panel " + i / 4, "line " + i, LineStyle.numbered(i % 4), List.of(new Point(1, 10 * i)));
         }
 
         List<String> texts =
@@ -137,8 +145,8 @@ class PlotTest {
         String words = "backoff(100ms, factor 2, cap 2s) ".repeat(4);
         String svg = new Plot("Title " + words + "· " + "W".repeat(90), words, words)
                 .over(Collections.nCopies(categories, "backoff(100ms, factor 2, cap 2s)"))
-                .line(words, words, List.of(new Point(0, 1e-5), new Point(0, Double.POSITIVE_INFINITY)))
-                .line(words, "short", List.of(new Point(0, 2e-5)))
+                .line(words, words, NEUTRAL, List.of(new Point(0, 1e-5), new Point(0, Double.POSITIVE_INFINITY)))
+                .line(words, "short", NEUTRAL, List.of(new Point(0, 2e-5)))
                 .svg();
 
         Element root = parsed(svg).getDocumentElement();
@@ -177,8 +185,8 @@ class PlotTest {
         List<Plot.Point> points = List.of(new Plot.Point(1, 2));
         Plot plot = new Plot("t", "x", "ms")
                 .namingY("latency in ms")
-                .line("n=3, timeout=backoff(5ms, cap=1s), loss=0", points)
-                .line("n=3, timeout=backoff(9ms, cap=1s), loss=0", points);
+                .line("", "n=3, timeout=backoff(5ms, cap=1s), loss=0", NEUTRAL, points)
+                .line("", "n=3, timeout=backoff(9ms, cap=1s), loss=0", NEUTRAL, points);
 
         assertThat(plot.svg())
                 .contains(">latency in ms", ">timeout=backoff(5ms, cap=1s)<")

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Toys;
+import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
@@ -16,15 +17,21 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExperimentReportTest {
     private static final String SHIFTING = """
@@ -66,6 +73,56 @@ class ExperimentReportTest {
                 .doesNotContain("<script", "NaN", "url(")
                 .doesNotContainPattern("(src|href)=\"(?!data:)");
         assertThat(folder.resolve("plots/latency.svg")).exists();
+    }
+
+    @Test
+    void a_page_opens_with_one_sentence_and_the_main_plot() throws Exception {
+        String page = page("timeout: [10ms, 20ms]\n", new int[] {1234, 2000}, new int[] {20});
+
+        assertThat(page)
+                .containsPattern("</h1>\n<p class=\"headline\">[^<]* 1234 [^<]*</p>\n<figure id=\"plot-main\">");
+    }
+
+    @Test
+    void only_the_whole_is_a_hundred_percent() {
+        assertThat(Stream.of(2 / 3.0, 0.9999, 1.0).map(NumberText::percent))
+                .containsExactly("66.7 %", "99.9 %", "100 %");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                timeout | 2 | timeout: [10ms, 20ms]
+                timeout | 8 | timeout: [5ms, 6ms, 7ms, 8ms, 9ms, 10ms, 11ms, 12ms, 13ms, 14ms]
+                loss    | 3 | timeout: [10ms, 20ms]; loss: [0, 0.01, 0.02]; n: [3, 4, 5]
+                n       | 7 | timeout: [10ms, 20ms]; n: [3, 4, 5, 6, 7, 8, 9]
+                """)
+    void a_colour_stands_for_one_value_on_the_whole_page(String key, int colours, String grid) throws Exception {
+        written(
+                "protocol: ToyOneThirdRule\ndelay: 2ms\nduration: 50ms\nrepetitions: 2\n" + grid.replace("; ", "\n"),
+                folder);
+        String page = Files.readString(folder.resolve("report.html"));
+        Pattern legendEntry =
+                Pattern.compile("<path [^>]*stroke=\"(#\\w+)\"[^>]*>\n<text [^>]*fill=\"#1d2126\">([^<]*)");
+        Pattern value = Pattern.compile("\\b" + key + "=[\\w.]+");
+
+        Map<String, Set<String>> meanings = new HashMap<>();
+        for (String panel : page.split("<svg", -1)) {
+            // a value that the legend does not name is in the panel's heading or title
+            legendEntry
+                    .matcher(panel)
+                    .results()
+                    .forEach(entry -> meanings.computeIfAbsent(entry.group(1), any -> new HashSet<>())
+                            .add(value.matcher(entry.group(2) + " " + panel)
+                                    .results()
+                                    .map(MatchResult::group)
+                                    .findFirst()
+                                    .orElse("")));
+        }
+        meanings.remove(LineStyle.NEUTRAL.colour());
+
+        assertThat(meanings.values()).hasSize(colours).doesNotHaveDuplicates().allMatch(it -> it.size() == 1);
+        assertThat(page.substring(page.indexOf("id=\"timeline\""))).doesNotContain(meanings.keySet());
     }
 
     /** Twenty runs of each setting, with its latency in ms and the number of runs that decide. */

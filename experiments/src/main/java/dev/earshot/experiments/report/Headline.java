@@ -1,0 +1,235 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The sentence with which a report opens. It recommends a setting only where its ranking calls it as good as the
+ * fastest: to have the lowest estimate is not enough.
+ */
+@NullMarked
+final class Headline {
+    private static final int MAX_NAMED = 3;
+    private static final String WITHIN =
+            " is within " + Math.round(100 * Ranking.TOLERANCE) + " % of the lowest mean latency";
+    private static final LatencyText LATENCY = new LatencyText(NumberText::number);
+
+    /** A main clause, and the settings whose caveats must follow it. */
+    private record Finding(String text, List<SettingSummary> about) {}
+
+    private final Summary summary;
+    private final Key x;
+    private final List<Key> others;
+    private final List<Ranking> rankings;
+    /** Of the settings that are ranked. */
+    private final Map<Setting, Verdict> verdicts = new HashMap<>();
+
+    private Headline(Summary summary) {
+        this.summary = summary;
+        this.x = summary.experiment().x();
+        this.others = new PlotLayout(summary.experiment()).others();
+        this.rankings = Ranking.of(summary);
+        for (Ranking ranking : rankings) {
+            boolean hasWinner = ranking.winner(LatencyStatistic.MEAN).isPresent();
+            ranking.ratios()
+                    .forEach((setting, ratio) ->
+                            verdicts.put(setting, hasWinner ? ratio.verdict(Ranking.TOLERANCE) : Verdict.CANNOT_TELL));
+        }
+    }
+
+    static String of(Summary summary) {
+        Headline headline = new Headline(summary);
+        Finding finding = headline.finding();
+        String caveats = Stream.of(
+                        headline.violation(finding.about()), headline.help(finding.about()), undecided(finding.about()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", and "));
+        return finding.text() + (caveats.isEmpty() ? "" : "; " + caveats) + ".";
+    }
+
+    private Finding finding() {
+        List<SettingSummary> all = summary.settings();
+        if (summary.lacksHistograms()) {
+            return new Finding("No setting is ranked, since these runs kept only their median latencies", all);
+        } else if (summary.sum(Metric.DECIDED) == 0
+                || all.stream().allMatch(it -> it.latencies().isEmpty())) {
+            return new Finding("No latency was measured", all);
+        } else if (all.size() == 1) {
+            return new Finding("The mean latency is " + mean(all.get(0)), all);
+        } else if (rankings.isEmpty()) {
+            return new Finding(
+                    "No setting is ranked, since the values of " + x.word() + " measure different things", all);
+        } else if (verdicts.isEmpty()) {
+            return new Finding("No setting is ranked, since none " + conditions(), all);
+        } else if (verdicts.size() == 1) {
+            SettingSummary only = judged(all, Verdict.AS_GOOD).get(0);
+            return new Finding(
+                    "Only " + Plots.label(only, summary.experiment().varied()) + " " + conditions()
+                            + ", with a mean latency of " + mean(only),
+                    List.of(only));
+        }
+        Finding compared = compared();
+        String scope = "Among the " + verdicts.size()
+                + (verdicts.size() == all.size()
+                        ? " settings"
+                        : " of " + all.size() + " settings that " + conditions());
+        return new Finding(scope + ", " + compared.text(), compared.about());
+    }
+
+    /** What the settings that were left out failed to do. */
+    private String conditions() {
+        List<String> conditions = new ArrayList<>();
+        if (!summary.settings().stream().allMatch(SettingSummary::decides)) {
+            conditions.add("decided " + ComparisonWithBest.DECIDED_PERCENT + " % of the instances");
+        }
+        if (summary.settings().stream().anyMatch(it -> it.latencies().isEmpty())) {
+            conditions.add("outlasted the warm-up");
+        }
+        if (summary.sum(Metric.BROKEN) > 0) {
+            conditions.add("ran without violating a claim");
+        }
+        return String.join(" and ", conditions);
+    }
+
+    private Finding compared() {
+        List<SettingSummary> good = judged(summary.settings(), Verdict.AS_GOOD);
+        if (good.isEmpty()) {
+            List<SettingSummary> open = judged(summary.settings(), Verdict.CANNOT_TELL);
+            List<String> values = summary.settings().stream()
+                    .filter(open::contains)
+                    .map(this::name)
+                    .distinct()
+                    .toList();
+            String which = rankings.size() > 1 || values.size() > MAX_NAMED
+                    ? x.word()
+                    : "of " + ToldResults.enumeration(values, MAX_NAMED);
+            return new Finding("the runs cannot tell which " + which + " has the lowest mean latency", open);
+        } else if (rankings.size() == 1) {
+            SettingSummary best = good.get(0);
+            boolean alone = judged(summary.settings(), Verdict.WORSE).size() == verdicts.size() - 1;
+            return new Finding(
+                    name(best)
+                            + (alone ? " has the lowest mean latency, " : WITHIN + ", with ")
+                            + mean(best)
+                            + alsoGood(good.size() - 1),
+                    good);
+        }
+        List<SettingSummary> oftenGood = Collections.max(
+                good.stream()
+                        .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.toList()))
+                        .values(),
+                Comparator.comparingInt(List::size));
+        return oftenGood.size() < rankings.size() && rankings.size() <= MAX_NAMED
+                ? ofEachRanking()
+                : ofOneValue(oftenGood);
+    }
+
+    private static String alsoGood(int count) {
+        return count == 0 ? "" : count == 1 ? ", and so is one other" : ", and so are " + count + " others";
+    }
+
+    private Finding ofEachRanking() {
+        List<SettingSummary> best = new ArrayList<>();
+        List<String> clauses = new ArrayList<>();
+        List<String> open = new ArrayList<>();
+        for (Ranking ranking : rankings) {
+            List<SettingSummary> good = judged(ranking.settings(), Verdict.AS_GOOD);
+            if (good.isEmpty()) {
+                open.add(ranking.label());
+            } else {
+                clauses.add(name(good.get(0)) + (best.isEmpty() ? WITHIN : "") + " for " + ranking.label());
+                best.add(good.get(0));
+            }
+        }
+        return new Finding(
+                ToldResults.enumeration(clauses, MAX_NAMED)
+                        + (open.isEmpty() ? "" : ", while the runs cannot tell for " + String.join(" and ", open)),
+                best);
+    }
+
+    private Finding ofOneValue(List<SettingSummary> good) {
+        String name = name(good.get(0));
+        String keys = ToldResults.enumeration(others.stream().map(Key::word).toList(), others.size());
+        String where = " for " + (good.size() == rankings.size() ? "each" : good.size()) + " of the " + rankings.size()
+                + (others.size() == 1 ? " values of " : " combinations of ") + keys;
+        long worse = judged(summary.settings(), Verdict.WORSE).stream()
+                .map(this::name)
+                .filter(name::equals)
+                .count();
+        return new Finding(name + WITHIN + where + (worse == 0 ? "" : ", but worse for " + worse), good);
+    }
+
+    /** Those with this verdict, the fastest first. */
+    private List<SettingSummary> judged(List<SettingSummary> settings, Verdict verdict) {
+        return settings.stream()
+                .filter(it -> verdicts.get(it.setting()) == verdict)
+                .sorted(Comparator.comparingDouble(it -> ComparisonWithBest.score(it, LatencyStatistic.MEAN)))
+                .toList();
+    }
+
+    private String name(SettingSummary setting) {
+        return Plots.label(setting, List.of(x));
+    }
+
+    private static String mean(SettingSummary setting) {
+        return LATENCY.interval(setting.latencies().orElseThrow(), LatencyStatistic.MEAN) + " ms";
+    }
+
+    private Optional<String> violation(List<SettingSummary> about) {
+        List<String> unsafe = summary.settings().stream()
+                .filter(Ranking::violates)
+                .map(Headline::protocol)
+                .distinct()
+                .filter(protocol -> about.stream().map(Headline::protocol).anyMatch(protocol::equals))
+                .toList();
+        return unsafe.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ToldResults.enumeration(unsafe, MAX_NAMED) + " violated a claim"
+                        + (about.stream().anyMatch(Ranking::violates) ? "" : " in another setting"));
+    }
+
+    private static String protocol(SettingSummary setting) {
+        return Plots.label(setting, List.of(Key.PROTOCOL));
+    }
+
+    private Optional<String> help(List<SettingSummary> about) {
+        long helped = about.stream().filter(it -> it.origins().isHelped()).count();
+        if (helped > 0) {
+            return Optional.of("the runtime helped "
+                    + (about.size() == 1
+                            ? "this setting"
+                            : helped + " of the " + about.size()
+                                    + (about.size() == summary.settings().size() ? " settings" : " leading settings")));
+        } else if (about.stream().anyMatch(it -> !it.origins().countsOverrides())) {
+            return Optional.of("the runtime may have helped in ways that these runs did not count");
+        }
+        long rivals = summary.settings().stream()
+                .filter(it -> it.origins().isHelped())
+                .count();
+        return rivals == 0
+                ? Optional.empty()
+                : Optional.of("the runtime helped " + rivals + (rivals == 1 ? " other setting" : " other settings"));
+    }
+
+    private static Optional<String> undecided(List<SettingSummary> about) {
+        long all = about.stream().mapToLong(SettingSummary::instances).sum();
+        long open = all
+                - (long)
+                        about.stream().mapToDouble(it -> it.sum(Metric.DECIDED)).sum();
+        return open == 0 ? Optional.empty() : Optional.of(open + " of " + all + " instances stayed undecided");
+    }
+}

@@ -1,0 +1,108 @@
+package dev.earshot.experiments.report;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.plot.LineStyle;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Which keys of an experiment tell its plots, panels and lines apart, and what the colours of its report mean.
+ *
+ * <p>A colour stands for values of the line keys or, if there are none, for a value of x. With n and loss beside the x
+ * timeout, for example, each n is a panel and each loss a colour. The curves of several timeouts under one loss then
+ * share its colour, and differ in their patterns.
+ */
+@NullMarked
+final class PlotLayout {
+    /** The values of several keys share a panel only if they make at most this many lines. */
+    private static final int MAX_COMBINED_LINES = 5;
+
+    private final Experiment experiment;
+    private final List<Key> others;
+    private final int firstPanelKey;
+    private final int firstLineKey;
+
+    PlotLayout(Experiment experiment) {
+        this.experiment = experiment;
+        this.others = experiment.varied().stream()
+                .filter(key -> key != experiment.x())
+                .toList();
+        int first = 0;
+        while (combinationsFrom(first) > LineStyle.COUNT) {
+            first++;
+        }
+        this.firstPanelKey = first;
+        while (first < others.size() - 1 && combinationsFrom(first) > MAX_COMBINED_LINES) {
+            first++;
+        }
+        this.firstLineKey = first;
+    }
+
+    private int combinationsFrom(int first) {
+        return others.stream().skip(first).mapToInt(key -> values(key).size()).reduce(1, (a, b) -> a * b);
+    }
+
+    /** The varied keys other than x: those of files, then of panels, then of lines. */
+    List<Key> others() {
+        return others;
+    }
+
+    List<Key> fileKeys() {
+        return others.subList(0, firstPanelKey);
+    }
+
+    List<Key> keysWithinFile() {
+        return others.subList(firstPanelKey, others.size());
+    }
+
+    List<Key> panelKeys() {
+        return others.subList(firstPanelKey, firstLineKey);
+    }
+
+    /** The main plot is one file, so it has panels where the others have files. */
+    List<Key> mainPanelKeys() {
+        return others.subList(0, firstLineKey);
+    }
+
+    List<Key> lineKeys() {
+        return others.subList(firstLineKey, others.size());
+    }
+
+    /** The style of the line along x on which the setting lies. */
+    LineStyle line(SettingSummary setting) {
+        int number = 0;
+        for (Key key : lineKeys()) {
+            number = number * values(key).size() + index(setting, key);
+        }
+        return lineKeys().isEmpty() ? LineStyle.NEUTRAL : LineStyle.numbered(number);
+    }
+
+    /** Whether a panel has room for a curve of each value of x. */
+    boolean fitsAllCurves() {
+        return values(experiment.x()).size() <= LineStyle.COUNT;
+    }
+
+    /** The style of the setting's own curve among those of other values of x. Of many values, only some have one. */
+    Optional<LineStyle> curve(SettingSummary setting) {
+        int all = values(experiment.x()).size();
+        int shown = Math.min(all, LineStyle.COUNT);
+        return IntStream.range(0, shown)
+                .filter(i -> i * (all - 1) / Math.max(1, shown - 1) == index(setting, experiment.x()))
+                .mapToObj(i -> lineKeys().isEmpty()
+                        ? LineStyle.numbered(i)
+                        : line(setting).withPattern(i))
+                .findFirst();
+    }
+
+    private int index(SettingSummary setting, Key key) {
+        return values(key).indexOf(setting.setting().texts().get(key));
+    }
+
+    private List<String> values(Key key) {
+        return Objects.requireNonNull(experiment.axes().get(key));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.earshot.experiments.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Toys;
+import dev.earshot.experiments.outcome.ResultOriginsColumns;
+import dev.earshot.experiments.run.Measurements;
+import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class HeadlineTest {
+    private static final String THREE = "timeout: [1s, 2s, 3s]\n";
+    private static final String TWO = "timeout: [1s, 2s]\n";
+
+    /**
+     * The sentence for settings with these latencies in ms. After a number, ! violates a claim, ? decides nothing,
+     * ~ varies by half, against its neighbours, + had help, and u did not count its help.
+     */
+    private static String headline(String grid, String latencies) {
+        Experiment experiment = Toys.read("protocol: ToyOneThirdRule\nn: 3\nrepetitions: 20\n" + grid);
+        String[] settings = latencies.split(" ", -1);
+        List<Run> runs = new ArrayList<>();
+        for (int setting = 0; setting < settings.length; setting++) {
+            for (int i = 0; i < 20; i++) {
+                runs.add(new Run(setting, i, i, measured(settings[setting], i + setting)));
+            }
+        }
+        return Headline.of(Summary.of(experiment, runs));
+    }
+
+    private static Measurements measured(String setting, int run) {
+        double nanos =
+                1e6 * Integer.parseInt(setting.replaceAll("\\D", "")) * (setting.contains("~") ? 0.5 + run % 2 : 1);
+        Measurements zeros = new Measurements();
+        Stream.of(Metric.values()).forEach(metric -> zeros.set(metric, 0));
+        List<String> texts = new ArrayList<>(zeros.texts());
+        if (!setting.contains("u")) {
+            ResultOriginsColumns.NAMES.forEach(name -> texts.set(Measurements.COLUMNS.indexOf(name), "0"));
+            texts.set(Measurements.COLUMNS.indexOf("overridden"), setting.contains("+") ? "1" : "0");
+        }
+        return Measurements.parse(Measurements.COLUMNS, texts)
+                .set(Metric.DECIDED, setting.contains("?") ? 0 : 1)
+                .set(Metric.LATENCY, setting.contains("?") ? Double.POSITIVE_INFINITY : nanos)
+                .set(Metric.BROKEN, setting.contains("!") ? 1 : 0);
+    }
+
+    @Test
+    void a_value_is_the_lowest_only_if_all_others_are_worse() {
+        assertThat(headline(THREE, "200 100 300"))
+                .isEqualTo("Among the 3 settings, timeout=2s has the lowest mean latency, 100 [100, 100] ms.");
+        assertThat(headline(THREE, "102 100 300"))
+                .isEqualTo(
+                        "Among the 3 settings, timeout=2s is within 5 % of the lowest mean latency, with 100 [100, 100] ms, and so is one other.");
+    }
+
+    @Test
+    void the_lowest_estimate_does_not_win_while_a_rival_may_be_faster() {
+        assertThat(headline(THREE, "110~ 100~ 900"))
+                .isEqualTo(
+                        "Among the 3 settings, the runs cannot tell which of timeout=1s and timeout=2s has the lowest mean latency.");
+    }
+
+    @Test
+    void no_value_is_named_where_the_terminal_cannot_tell() {
+        assertThat(headline(TWO, "100 130~")).contains("the runs cannot tell");
+    }
+
+    @Test
+    void the_help_of_the_winner_is_stated_and_so_is_help_that_was_not_counted() {
+        assertThat(headline(TWO, "100+ 200")).endsWith(" ms; the runtime helped this setting.");
+        assertThat(headline(TWO, "100 200+")).endsWith(" ms; the runtime helped 1 other setting.");
+        assertThat(headline(THREE, "100 102+ 300"))
+                .endsWith("and so is one other; the runtime helped 1 of the 2 leading settings.");
+        assertThat(headline(TWO, "100u 200u"))
+                .endsWith("; the runtime may have helped in ways that these runs did not count.");
+    }
+
+    @Test
+    void a_winner_whose_protocol_violated_a_claim_is_said_to_have() {
+        assertThat(headline(THREE, "50! 100 200"))
+                .isEqualTo(
+                        "Among the 2 of 3 settings that ran without violating a claim, timeout=2s has the lowest mean latency,"
+                                + " 100 [100, 100] ms; ToyOneThirdRule violated a claim in another setting.");
+        assertThat(headline("", "50!"))
+                .isEqualTo("The mean latency is 50 [50, 50] ms; ToyOneThirdRule violated a claim.");
+    }
+
+    @Test
+    void nothing_is_called_fast_without_a_comparison() {
+        assertThat(headline(TWO, "1? 100"))
+                .isEqualTo("Only timeout=2s decided 99 % of the instances, with a mean latency of 100 [100, 100] ms.");
+        assertThat(headline(TWO, "1? 1?")).isEqualTo("No latency was measured; 40 of 40 instances stayed undecided.");
+        assertThat(headline(TWO, "1! 2!"))
+                .startsWith("No setting is ranked, since none ran without violating a claim;");
+        assertThat(headline("end: [first, all]\n", "1 2"))
+                .isEqualTo("No setting is ranked, since the values of end measure different things.");
+    }
+
+    @Test
+    void a_value_is_recommended_only_for_the_rankings_in_which_it_is_good() {
+        String start = "timeout=1s is within 5 % of the lowest mean latency for ";
+
+        assertThat(headline(TWO + "delay: [1ms, 2ms]\n", "10 20 30 40"))
+                .endsWith(start + "each of the 2 values of delay.");
+        assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms]\n", "10 20 40 30+ 50~ 51~"))
+                .endsWith(start + "delay=1ms and timeout=2s for delay=2ms, while the runs cannot tell for delay=3ms;"
+                        + " the runtime helped 1 of the 2 leading settings.");
+        assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 40 30 50~ 51~"))
+                .endsWith(start + "2 of the 4 values of delay, but worse for 1.");
+    }
+}
