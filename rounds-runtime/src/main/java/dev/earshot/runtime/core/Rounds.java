@@ -1012,7 +1012,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         policyTimeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
         context.longestTimeout = Math.max(context.longestTimeout, policyTimeout);
         timeout = policyTimeout < leastWait ? lengthenedTimeout() : policyTimeout;
-        long least = floor();
+        long least = floor != null && floor.mayExceed(timeout) ? floor() : 0;
         isRaised = least > timeout;
         if (isRaised) {
             timeout = least;
