@@ -296,6 +296,10 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public void expectWait(long nanos) {
         expect(nanos);
+        if (nanos > 0) {
+            // the policy no longer learns of longer waits
+            reportOverride();
+        }
     }
 
     /**
