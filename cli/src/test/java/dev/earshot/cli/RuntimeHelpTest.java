@@ -262,7 +262,14 @@ class RuntimeHelpTest {
                 .doesNotContain("overridden=");
         assertThat(folder.resolve("e/report.html")).content().contains(uncounted);
         assertThat(compared("e", "e")).contains(uncounted);
-        assertThat(Ran.in(folder, "experiment", study.resolve("experiment.yaml").toString(), "--out", "e")
+        assertThat(Ran.in(
+                                folder,
+                                "experiment",
+                                study.resolve("experiment.yaml").toString(),
+                                "--set",
+                                "repetitions=2",
+                                "--out",
+                                "e")
                         .out())
                 .contains(" fell_back=166", " overridden=")
                 .doesNotContain(uncounted);

@@ -141,7 +141,7 @@ class ToldResultsTest {
                                 + "  note: without telling, p1, p2 and p3 would have no result even after 100 phases of"
                                 + " perfect rounds, with the inputs of the worst schedule\n  worst: ",
                         "RESULT worst=decided schedules=5 ")
-                .endsWith(" told=15 fell_back=1\n");
+                .endsWith(" told=15 fell_back=1 overridden=1\n");
         assertThat(ran.exit()).isZero();
     }
 
