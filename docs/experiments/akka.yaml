@@ -9,4 +9,3 @@ instances: 2
 engine: simulated
 repetitions: 100
 x: delay
-rules: 0.6

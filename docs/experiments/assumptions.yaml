@@ -12,4 +12,4 @@ timeout: [10ms, 15ms, 20ms, 30ms, 50ms]
 instances: 20
 repetitions: 50
 limit: 20s
-rules: 0.6
+rules: plain

@@ -8,4 +8,3 @@ delay: exponential(1ms, mean 4ms)
 timeout: 500ms
 instances: 50
 repetitions: 20
-rules: 0.6

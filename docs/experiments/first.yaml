@@ -6,4 +6,4 @@ delay: uniform(1ms, 9ms)
 loss: 0.1
 timeout: [10ms, 20ms, 40ms, 80ms]
 repetitions: 60
-rules: 0.6
+rules: plain

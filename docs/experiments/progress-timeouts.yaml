@@ -9,4 +9,4 @@ load: [sequential, window(20)]
 timeout: [1ms, 2ms, 3ms, 5ms, 10ms, 20ms, 50ms]
 instances: 100
 repetitions: 20
-rules: 0.6
+rules: plain

@@ -10,4 +10,4 @@ timeout: 5ms
 instances: 100
 repetitions: 20
 x: n
-rules: 0.6
+rules: plain

@@ -11,4 +11,3 @@ instances: 100
 limit: 20s
 repetitions: 20
 x: journal
-rules: 0.6

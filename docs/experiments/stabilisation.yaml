@@ -12,4 +12,4 @@ timeout: [6ms, 11ms, 15ms, 20ms, 40ms, 80ms]
 limit: 20s
 repetitions: 100
 x: timeout
-rules: 0.6
+rules: plain

@@ -9,4 +9,3 @@ duration: 12s
 timeout: ["backoff(100ms, 2, 2s)", "elastic(100ms, 2, 2s)"]
 random-numbers: shared
 repetitions: 3
-rules: 0.6

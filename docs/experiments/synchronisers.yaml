@@ -9,4 +9,4 @@ timeout: 50ms
 synchroniser: [default, broadcast, relayed]
 random-numbers: shared
 repetitions: 500
-rules: 0.6
+rules: plain

@@ -8,5 +8,5 @@ loss: [0, 0.05, 0.2]
 crash: [none, p0]
 timeout: [2ms, 5ms, 10ms, 20ms, 50ms, 100ms, 200ms]
 repetitions: 100
-limit: 20s
-rules: 0.6
+limit: 3s
+rules: plain

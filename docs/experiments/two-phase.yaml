@@ -10,4 +10,4 @@ timeout: 500ms
 instances: 50
 repetitions: 40
 x: n
-rules: 0.6
+rules: plain

@@ -9,4 +9,4 @@ delay: exponential(1ms, mean 4ms)
 loss: [0, 0.1]
 timeout: [20ms, 80ms]
 repetitions: 200
-rules: 0.6
+rules: plain

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,7 +156,7 @@ class FiguresTest {
             String row = timeout.startsWith("adaptive") ? "adaptive" : spaced(timeout);
             double rate = cell.at("/decisions_per_s/estimate").asDouble();
             double decided = cell.at("/decided_fraction/estimate").asDouble();
-            check(table, row, "decided in ten minutes", number("%.0f", 100 * decided));
+            check(table, row, "decided in a minute", number("%.0f", 100 * decided));
             check(table, row, "decisions/s", number(rate < 1 ? "%.2f" : "%.1f", rate));
             check(table, row, "latency", millis(cell, "/instance_latency_ns/mean"));
         }
@@ -176,6 +178,22 @@ class FiguresTest {
                 check(table, row, "decided with crashes", number("%.1f", 100 * decided));
             }
         }
+        assertThat(faults).containsOnly("");
+    }
+
+    @Test
+    @Tag("heavy")
+    void what_a_dead_process_costs_is_what_the_page_says() {
+        Figures table = new Figures("dead-process");
+        Map<String, Double> sums = new TreeMap<>();
+        for (JsonNode cell : Figures.cells(folder, "dead-process")) {
+            String column = setting(cell, "suspect-after").equals("never") ? "never" : "suspected";
+            check(table, setting(cell, "crash"), column, mean(cell));
+            if (!setting(cell, "crash").equals("none")) {
+                sums.merge(column, Study.mean(cell), Double::sum);
+            }
+        }
+        sums.forEach((column, sum) -> check(table, "average", column, number("%.0f", sum / 5)));
         assertThat(faults).containsOnly("");
     }
 

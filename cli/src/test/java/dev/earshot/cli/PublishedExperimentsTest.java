@@ -159,7 +159,7 @@ class PublishedExperimentsTest {
             assertThat(cell.at("/origins/fell_back").asInt()).isEqualTo(below && !plain ? 1 : 0);
             assertThat(mean(cell) == 4 * 90).isEqualTo(!below);
             faults.add(table.fault(
-                    plain ? "Earshot, plain" : "Earshot, rules of 0.6",
+                    plain ? "Earshot, plain" : "Earshot, default rules",
                     whole(timeout) + " ms",
                     decided ? whole(mean(cell)) : "never"));
         }
