@@ -9,7 +9,7 @@ change-at: 300ms
 later-delay: 5ms
 later-loss: 0
 timeout: [6ms, 11ms, 15ms, 20ms, 40ms, 80ms]
-limit: 20s
+limit: 2s
 repetitions: 100
 x: timeout
 rules: plain
