@@ -27,7 +27,9 @@ class AmbiguousImportTest {
 
         assertThat(compiling(program)).contains("reference to Read is ambiguous");
         assertThat(compiling(CURE + program)).isEmpty();
-        assertThat(Repository.root().resolve("docs/deploy/upgrading.md")).content().contains("`" + CURE + "`");
+        assertThat(Repository.root().resolve("docs/deploy/upgrading.md"))
+                .content()
+                .contains("`" + CURE + "`");
     }
 
     private String compiling(String source) throws IOException {

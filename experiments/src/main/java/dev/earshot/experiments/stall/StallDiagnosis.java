@@ -123,9 +123,8 @@ public final class StallDiagnosis {
                 && !record.processes().stream().allMatch(StallDiagnosis::lacksResult);
         return couldBeTold
                 ? telling.harm()
-                        .map(harm ->
-                                "no result is told, since that would break \"" + harm.claim()
-                                        + "\" (docs/reference/results.md)")
+                        .map(harm -> "no result is told, since that would break \"" + harm.claim()
+                                + "\" (docs/reference/results.md)")
                 : Optional.empty();
     }
 
