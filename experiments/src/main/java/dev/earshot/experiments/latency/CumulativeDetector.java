@@ -27,17 +27,11 @@ final class CumulativeDetector {
     private static final Pattern SHARE = Pattern.compile("(?i)%|per ?cent|pct|tile");
     private static final Pattern COUNT = Pattern.compile("(?i)count|total|sum|samples|requests");
 
-    /** Plain histograms have these names too. */
-    private static final Pattern BUCKET = Pattern.compile("(?i)bucket|bound|upper|up.?to|at.?most|below|\\blte\\b|<|≤");
-
     /** Rounded rates, and a scrape during which counters move, let cumulative counts fall by up to this share. */
     private static final double DIP = 0.002;
 
-    /** Counts level off if the last bucket adds at most this share. */
-    private static final double LEVEL = 0.05;
-
-    /** Fewer weights level off by chance, as 10, 45, 45 do. */
-    private static final int MIN_LEVELLING_ROWS = 4;
+    /** Smaller weights are equal by chance or by choice, as in 1, 2, 3, 3. */
+    private static final int MIN_REPEATED_COUNT = 100;
 
     /** A table of percentiles reaches the tail, so a column that ends below this holds counts. */
     private static final int MIN_LAST_PERCENTILE = 90;
@@ -167,8 +161,7 @@ final class CumulativeDetector {
         if (isNamedCumulative()) {
             return neverFalls() || risesInEachSeries();
         }
-        return mayBeCumulative()
-                && (hasInfiniteBound || levelsOff() || endsAtWhole() || (isNamedLikeBuckets() && slowsDown()));
+        return mayBeCumulative() && (hasInfiniteBound || endsWithEmptyBucket() || endsAtWhole());
     }
 
     /** Weights that sum to 1 or 100 are probabilities, however they rise. */
@@ -185,18 +178,6 @@ final class CumulativeDetector {
         return 2 * continued.length > rows.size()
                 && IntStream.of(continued)
                         .allMatch(i -> rows.get(i).count() >= rows.get(i - 1).count());
-    }
-
-    private boolean isNamedLikeBuckets() {
-        return BUCKET.matcher(table.columns().name(table.bounds()) + " " + name).find();
-    }
-
-    private boolean slowsDown() {
-        return steps().anyMatch(step -> step >= 2 * lastStep());
-    }
-
-    private double lastStep() {
-        return last() - counts[counts.length - 2];
     }
 
     /** A CDF is read rightly as percentiles, but cumulative counts would be taken for percentages. */
@@ -239,8 +220,9 @@ final class CumulativeDetector {
         return neverFalls() && counts[0] < (1 - DIP) * last();
     }
 
-    private boolean levelsOff() {
-        return counts.length >= MIN_LEVELLING_ROWS && lastStep() <= LEVEL * last() && slowsDown();
+    /** As a weight, its count would draw delays that were never measured. */
+    private boolean endsWithEmptyBucket() {
+        return last() >= MIN_REPEATED_COUNT && last() == counts[counts.length - 2];
     }
 
     /** Shares that end at 1 or 100 % and sum to more are no probabilities. */

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CumulativeHistogramTest {
     private static final String BUCKETS = "le,count¶0.001,0¶0.002,700¶0.004,990¶0.008,1000¶0.064,1000¶4.096,1000";
@@ -47,9 +48,9 @@ class CumulativeHistogramTest {
             count;le¶1000;0,008¶990;0,004¶700;0,002               :: s
             time,le,value¶17,2,7.0¶17,4,9.9¶17,8,10               :: ms, column le, weights value
             job,le,n¶a,2,70¶a,4,99¶a,8,100¶b,2,900                :: ms, metric a
-            upper_bound,n¶2,700¶4,990¶8,1000                      :: ms, weights n
+            upper_bound,n¶2,700¶4,990¶8,1000¶16,1000              :: ms, weights n
             rtt,percent¶2,70¶4,99¶8,100                           :: ms, weights percent
-            upper,hits¶1,0¶2,700¶4,990¶8,1000                     :: ms, weights hits
+            upper,hits¶1,0¶2,700¶4,990¶8,1000¶16,1000             :: ms, weights hits
             2 700¶4 990¶8 1000¶64 1000                            :: ms, column 1, weights 2
             bucket,n¶500us,0¶2ms,700¶4ms,990¶8ms,1000¶1s,1000     :: column bucket, weights n
             bucket,count¶<=2,700¶<=4,990¶<=8,1000¶inf,1000        :: ms
@@ -129,6 +130,16 @@ class CumulativeHistogramTest {
 
         assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
         assertThat(reading.summary()).endsWith("if each includes those before it, add the option 'cumulative'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1,1¶2,5¶3,20¶4,21", "1,1¶2,2¶3,3¶4,3", "1,0¶2,700¶3,990¶4,1000"})
+    void weights_that_level_off_may_be_plain_and_are_read_with_a_remark(String rows) {
+        String options = "ms, column bucket, weights count";
+        DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶" + rows, options);
+
+        assertThat(SavedDelayFile.shares(reading)).isEqualTo(SavedDelayFile.shares(stored(options)));
+        assertThat(reading.summary()).endsWith("add the option 'cumulative'");
     }
 
     @Test
