@@ -100,6 +100,7 @@ class UnhelpedRunsTest {
             boolean noticesMatter =
                     lines.stream().anyMatch(line -> line.matches("(compute:|journal:|timeout: random).*"));
             return "plain" + (rules.has(RuntimeRule.QUIET) ? " + quiet" : "")
+                    + (rules.has(RuntimeRule.FINISH_PHASE) ? " + finish-phase" : "")
                     + (noticesMatter && rules.has(RuntimeRule.TELLING) ? " + telling + early-telling" : "");
         }
 

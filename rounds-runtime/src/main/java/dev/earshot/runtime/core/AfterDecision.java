@@ -40,6 +40,11 @@ final class AfterDecision {
         helpsUntil = lastWorking;
     }
 
+    /** It takes part up to this round unasked, which wakes no other finished process. */
+    void stayAwakeUntil(int round) {
+        awakeUntil = Math.max(awakeUntil, round);
+    }
+
     boolean hasBegun() {
         return begun;
     }

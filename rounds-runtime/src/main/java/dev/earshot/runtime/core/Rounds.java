@@ -999,9 +999,20 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 context.memory.decidedQuickly();
             }
             afterwards.begin(round, context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
+            if (mayOweAnnouncement(round)) {
+                afterwards.stayAwakeUntil(round + (kind < order.opening() ? order.opening() : order.size()) - kind);
+            }
             effects.output(round, output.get());
             leaveIfUnneeded();
         }
+    }
+
+    /**
+     * Whether the others may be waiting in silence for the rest of the phase in which this process has just decided.
+     * After a broadcast they have had the same chance to decide.
+     */
+    private boolean mayOweAnnouncement(int round) {
+        return kind != order.opening() && !outbound.wasBroadcast(round) && context.regime.has(RuntimeRule.FINISH_PHASE);
     }
 
     private void arm() {

@@ -2,6 +2,7 @@ package dev.earshot.runtime.progress;
 
 import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
 import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
+import static dev.earshot.runtime.progress.RuntimeRule.FINISH_PHASE;
 import static dev.earshot.runtime.progress.RuntimeRule.FLOW_CONTROL;
 import static dev.earshot.runtime.progress.RuntimeRule.GRACE;
 import static dev.earshot.runtime.progress.RuntimeRule.LATE_REPEATS;
@@ -48,7 +49,7 @@ public record RuleSet(String row, int switches) {
 
     /** The rules of release 0.8.0. */
     public static final RuleSet RELEASE_0_8 =
-            RELEASE_0_7.named("0.8").without(WINDOW).with(FLOW_CONTROL);
+            RELEASE_0_7.named("0.8").without(WINDOW).with(FLOW_CONTROL, FINISH_PHASE);
 
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);

@@ -33,7 +33,9 @@ public enum RuntimeRule {
     /** Once an instance has taken too long, only some of the undecided instances of a member run timeouts. */
     WINDOW,
     /** Unless the window is on: timeouts outlast the measured round trips, and instances are parked in an outage or an overload. */
-    FLOW_CONTROL;
+    FLOW_CONTROL,
+    /** A process that may have decided before the others, as a coordinator does, finishes its phase before it is quiet. */
+    FINISH_PHASE;
 
     /** What it is called in options and files, such as {@code early-telling}. */
     public String word() {

@@ -30,7 +30,7 @@ class RuleSetTest {
                         "telling quiet fallback early-telling synchronous-rounds liar-quorums retention unlearned-waits");
         assertThat(words("0.7"))
                 .isEqualTo(words("0.6") + " timed-at-once late-repeats grace majority-pace memory window");
-        assertThat(words("0.8")).isEqualTo(words("0.7").replace("window", "flow-control"));
+        assertThat(words("0.8")).isEqualTo(words("0.7").replace("window", "flow-control finish-phase"));
         assertThat(words("plain")).isEqualTo("synchronous-rounds liar-quorums retention unlearned-waits");
     }
 
