@@ -616,6 +616,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Nobody asked so far: send, in case someone waits who could not ask; leave in the end. */
     private void quietTimeout() {
         if (mayLeaveOthers() && afterwards.isTimeToLeave()) {
+            // without telling, it would set another timer
+            reportHelp(RuntimeRule.TELLING);
             end(End.LINGERED);
             return;
         }
