@@ -8,10 +8,12 @@ import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.member.UsedNumbers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The journal state of one group, including the changes that are not yet written. */
 final class GroupJournal {
@@ -26,6 +28,9 @@ final class GroupJournal {
         int round;
         Object result;
         int resultRound;
+        /** After all others while there is no result. */
+        long resultDate = Long.MAX_VALUE;
+
         boolean changed;
         int unwrittenStates;
         boolean unwrittenResult;
@@ -65,9 +70,17 @@ final class GroupJournal {
 
     void result(long instance, int round, Object value) {
         Entry entry = changing(instance);
+        setResult(entry, round, value);
+        entry.unwrittenResult = true;
+    }
+
+    /** A resumed instance reports its result again, which keeps its date. */
+    private void setResult(Entry entry, int round, Object value) {
+        if (entry.result == null) {
+            entry.resultDate = past.nextDate();
+        }
         entry.result = value;
         entry.resultRound = round;
-        entry.unwrittenResult = true;
     }
 
     /** Whether it had a result. */
@@ -113,7 +126,7 @@ final class GroupJournal {
         if (isFetched) {
             past.addFetched(entry.number, entry.result);
         } else {
-            past.add(entry.number, entry.result, entry.resultRound);
+            past.add(entry.number, entry.result, entry.resultRound, entry.resultDate);
         }
         checkpointed = Math.min(checkpointed + 1, past.size());
     }
@@ -146,13 +159,19 @@ final class GroupJournal {
         used.write(out);
         List<ResultStore.Stored> results = durableResults();
         out.writeNumber(results.size() + live.size());
+        Deque<Entry> liveByDate = live.values().stream()
+                .sorted(Comparator.comparingLong(entry -> entry.resultDate))
+                .collect(Collectors.toCollection(ArrayDeque::new));
         for (ResultStore.Stored result : results) {
+            while (!liveByDate.isEmpty() && liveByDate.getFirst().resultDate < result.date()) {
+                write(liveByDate.removeFirst(), Integer.MAX_VALUE, true, codecs, out);
+            }
             out.writeNumber(result.number());
             out.writeByte(HAS_RESULT | ENDED);
             out.writeNumber(result.round());
             codecs.writeResult(result.value(), scratch, out);
         }
-        live.values().forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, codecs, out));
+        liveByDate.forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, codecs, out));
     }
 
     private void write(Entry entry, int lastStates, boolean result, JournalCodecs codecs, ByteWriter out) {
@@ -184,8 +203,7 @@ final class GroupJournal {
             Entry entry = entry(in.readNumber());
             int flags = in.readChoice(HAS_RESULT | ENDED);
             if ((flags & HAS_RESULT) != 0) {
-                entry.resultRound = (int) in.readNumber();
-                entry.result = decoder.result(in);
+                setResult(entry, (int) in.readNumber(), decoder.result(in));
             }
             if ((flags & ENDED) != 0) {
                 // a checkpoint lists its results by date

@@ -13,6 +13,9 @@ final class LiveInstance<P extends RoundProcess<?, ?>> extends PacedInstance<P> 
     /** Whether its result here has been reported. */
     boolean reported;
 
+    /** When its result came, which decides when that is evicted. */
+    long resultDate = PastResults.UNDATED;
+
     /** The processes that have left the instance for good. */
     PidSet gone = PidSet.empty();
 

@@ -120,6 +120,10 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         kept.live().forEach((number, persisted) -> {
             LiveInstance<P> it = machines.forInstance(number, instances.apply(number));
             live.add(it);
+            if (persisted.result() != null) {
+                // the journal knows the true date, and stores the result first; once evicted, it must not come back
+                it.resultDate = ResultStore.OLDEST;
+            }
             recovery.resuming(it);
             turn.of(it).resume(persisted, coins(number), turn.clock());
             reclaimIfEnded(it);
@@ -198,6 +202,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     /** Frees the instance if its machine has ended, and lets waiting instances take its place. Call this after each event. */
     void reclaimIfEnded(LiveInstance<P> it) {
+        if (it.result != null && it.resultDate == PastResults.UNDATED) {
+            it.resultDate = archive.nextDate();
+        }
         recovery.update(it);
         if (it.machine.hasEnded()) {
             if (retained != null && it.result != null) {
@@ -213,7 +220,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             turn.tellDone(it);
         }
         remove(it);
-        archive.put(it.number, it.result);
+        archive.put(it.number, it.result, it.resultDate);
         stragglers.ended(it.number, it.machine);
         machines.giveBack(it);
     }

@@ -36,6 +36,7 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
         boolean observed = it.instance.observer() != null;
         it.instance = null;
         it.result = null;
+        it.resultDate = PastResults.UNDATED;
         it.reported = false;
         it.gone = PidSet.empty();
         if (!observed) {

@@ -6,10 +6,23 @@ import java.util.TreeMap;
 
 /** The latest results, kept for latecomers. */
 sealed interface PastResults permits ResultStore, PastResults.ByNumber {
+    /** A result without a date counts as the newest when it is stored. */
+    long UNDATED = -1;
+
     /** Ignores a result that is null. */
     void put(long number, Object result);
 
-    /** The same for an instance that has never run here. */
+    /** The same for a result that came at an earlier {@linkplain #nextDate date}. */
+    default void put(long number, Object result, long date) {
+        put(number, result);
+    }
+
+    /** The date of a result that comes now, and is stored when its instance ends. */
+    default long nextDate() {
+        return UNDATED;
+    }
+
+    /** Stores the result of an instance that has never run here. */
     default void putFetched(long number, Object result) {
         put(number, result);
     }

@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.specs.api.Internal;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a group's ended instances, sorted by number. A deployed member and its journal share one store.
  *
- * <p>A full store evicts its oldest result, and the lowest number among equally old ones. A result dates from the end of
- * its instance here. One that is fetched from a peer has no such date. If its instance is barred, it is older than this
- * incarnation, and otherwise as old as the older of its two neighbours by number.
+ * <p>A full store evicts its oldest result, and the lowest number among equally old ones. A result dates from when it
+ * came, however long its instance then waits for other members. One that is fetched from a peer has no such date. If its
+ * instance is barred, it is older than this incarnation, and otherwise as old as the older of its two neighbours by number.
  *
  * <p>A member has 1 and 2, decides 9, and then fetches 3 and 4. It evicts 1, 2, 3, 4 and 9, in that order.
  *
@@ -29,21 +30,21 @@ public final class ResultStore implements PastResults {
     /** The round of a result that this process has not put out itself. */
     public static final int LEARNED = -1;
 
-    private static final long OLDEST = 0;
+    static final long OLDEST = 0;
 
     /**
      * The result of one instance.
      *
      * @param round after which it was put out, or {@link #LEARNED}
-     * @param date counts the instances that have ended here
+     * @param date rises with each result that comes here
      * @hidden
      */
     public record Stored(long number, Object value, int round, long date) {}
 
     private final int capacity;
     private final PagedLongMap<Stored> byNumber = new PagedLongMap<>();
-    /** The results that date from their end here, which come in the order of their dates. */
-    private final Queue<Stored> ended = new ArrayDeque<>();
+    /** The results that were added in the order of their dates, as most are. */
+    private final Deque<Stored> ended = new ArrayDeque<>();
     /** All others, by date. */
     private final Queue<Stored> backdated = new PriorityQueue<>(ResultStore::compareDates);
 
@@ -63,10 +64,20 @@ public final class ResultStore implements PastResults {
 
     @Override
     public void put(long number, @Nullable Object result) {
+        put(number, result, UNDATED);
+    }
+
+    @Override
+    public void put(long number, @Nullable Object result, long date) {
         if (result != null) {
-            add(number, result, LEARNED);
+            add(number, result, LEARNED, date == UNDATED ? nextDate() : date);
             evict();
         }
+    }
+
+    @Override
+    public long nextDate() {
+        return ++latest;
     }
 
     @Override
@@ -75,9 +86,10 @@ public final class ResultStore implements PastResults {
         evict();
     }
 
-    /** Adds the newest result, unless the instance has one. It {@linkplain #evict evicts} nothing yet. */
-    public void add(long number, Object value, int round) {
-        insert(new Stored(number, value, round, ++latest), ended);
+    /** Adds a result, unless the instance has one. It {@linkplain #evict evicts} nothing yet. */
+    public void add(long number, Object value, int round, long date) {
+        boolean isInOrder = ended.isEmpty() || ended.getLast().date() < date;
+        insert(new Stored(number, value, round, date), isInOrder ? ended : backdated);
     }
 
     /** The same for an instance that has never run here. */

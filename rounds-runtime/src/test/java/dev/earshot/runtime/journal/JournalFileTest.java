@@ -15,6 +15,7 @@ import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JournalFileTest {
@@ -59,6 +60,24 @@ class JournalFileTest {
             assertThat(disk.read().orElseThrow()).hasSizeLessThanOrEqualTo(32 << 10);
         }
         assertThat(open().recovered(0).results()).hasSize(50).containsEntry(50L, "result 50");
+    }
+
+    @Test
+    void the_result_of_a_live_instance_keeps_its_age_across_checkpoints() {
+        JournalFile<?> file = open();
+        decide(file, 1);
+        file.of(0).result(2, 3, "result 2");
+        for (int instance = 3; instance <= 50; instance++) {
+            decide(file, instance);
+            file.keep();
+        }
+
+        JournalFile<?> reopened = open();
+        decide(reopened, 2);
+
+        assertThat(List.copyOf(reopened.recovered(0).results().keySet()))
+                .hasSize(50)
+                .isSorted();
     }
 
     @Test

@@ -44,7 +44,7 @@ class ResultStoreTest {
 
     @Test
     void results_that_were_read_in_the_order_of_their_arrival_are_dated_by_the_bar() {
-        LongStream.of(9, 1, 2, 3, 4, 5).forEach(it -> store.add(it, "v" + it, 0));
+        LongStream.of(9, 1, 2, 3, 4, 5).forEach(it -> store.add(it, "v" + it, 0, store.nextDate()));
 
         store.bar(it -> it < 9);
         store.evict();

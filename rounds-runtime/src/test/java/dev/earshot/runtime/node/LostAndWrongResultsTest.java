@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts and replaced disks, at the worst moments, neither change a result nor lose it. */
 class LostAndWrongResultsTest {
@@ -119,6 +120,28 @@ class LostAndWrongResultsTest {
                         .count())
                 .as("lost among the last 64")
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void old_instances_that_wait_for_an_absent_member_do_not_evict_the_latest_results(boolean restarts) {
+        group.mostInstances = 200;
+        group.start(0, 1, 2);
+        for (int instance = 1; instance <= 100; instance++) {
+            group.propose(0, 0, instance, 7);
+            group.propose(1, 0, instance, 7);
+        }
+        group.run(20);
+        LongStream.rangeClosed(101, 130).forEach(i -> group.decide(i, 7));
+        group.run(20);
+        if (restarts) {
+            group.start(0, 1);
+        }
+
+        replaceDisk(2);
+        group.run(30_000);
+
+        assertThat(group.get(0).results()).hasSize(64).allMatch(it -> it.instance() > 66);
     }
 
     @Test
