@@ -1,6 +1,7 @@
 package dev.earshot.experiments.latency;
 
 import dev.earshot.experiments.table.CellNumberParser;
+import dev.earshot.runtime.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class CumulativeDetector {
     private static final Pattern COUNT = Pattern.compile("(?i)count|total|sum|samples|requests");
 
     /** Rounded rates, and a scrape during which counters move, let cumulative counts fall by up to this share. */
-    private static final double DIP = 0.002;
+    private static final double DIP = 0.02;
 
     /** Smaller weights are equal by chance or by choice, as in 1, 2, 3, 3. */
     private static final int MIN_REPEATED_COUNT = 100;
@@ -78,14 +79,15 @@ final class CumulativeDetector {
                 : DelayUnit.of(bound).map(DelayUnit::nanos).orElseGet(() -> CellNumberParser.estimate(bound));
     }
 
-    /** Refuses a file whose first lines have buckets in another form than a column of bounds. */
-    static void checkText(List<String> head, DelayFileOptions options) {
+    /** Refuses a file that has buckets in another form than a column of bounds. */
+    static void checkText(TextFile file, List<String> head, DelayFileOptions options) {
         String metric = options.metric().filter(name -> !name.equals("all")).orElse("");
         boolean labelled = head.stream()
                 .anyMatch(line -> !line.startsWith("#")
                         && line.contains(metric)
                         && BOUND_LABEL.matcher(line).find());
-        if (labelled && PrometheusTextReader.is(head)) {
+        if (PrometheusTextReader.is(head)
+                && PrometheusTextReader.hasBuckets(file, options.skip().orElse(0), metric)) {
             throw refusal(options, "its lines have the label le");
         } else if (labelled || HEADER_OF_BOUNDS.matcher(head.get(0)).find()) {
             throw new IllegalArgumentException(

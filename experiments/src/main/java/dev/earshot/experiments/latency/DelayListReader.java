@@ -43,7 +43,7 @@ final class DelayListReader {
         if (options.isCumulative()) {
             return cumulative(file, head, options);
         } else if (options.doubtsCumulative()) {
-            CumulativeDetector.checkText(head, options);
+            CumulativeDetector.checkText(file, head, options);
         }
         Optional<DelayFile.Reading> spectrum = PercentileTableReader.ofHdrHistogram(file, head, options);
         if (spectrum.isPresent()) {

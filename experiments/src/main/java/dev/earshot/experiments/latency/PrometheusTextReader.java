@@ -6,8 +6,10 @@ import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.runtime.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,13 +46,33 @@ final class PrometheusTextReader {
                 () -> new DelayConverter(
                         options,
                         CellNumberParser.of(DecimalMark.POINT),
-                        DelayUnit.inColumnName(metric),
+                        unit(metric),
                         LabelMatcher.words(metric),
                         Direction.ONE_WAY));
         buckets.stream()
                 .filter(bucket -> bucket.metric().equals(metric))
                 .forEach(bucket -> histogram.add(bucket.labels(), bucket.bound(), bucket.count(), bucket.line()));
         return histogram.reading();
+    }
+
+    /** By convention the unit is the last word, so that of {@code ms_gateway_seconds} is not ms. */
+    private static Optional<String> unit(String metric) {
+        return DelayUnit.inColumnName(metric.substring(metric.lastIndexOf('_') + 1))
+                .or(() -> DelayUnit.inColumnName(metric));
+    }
+
+    /** Whether the file has a bucket of a metric whose line contains this text. */
+    static boolean hasBuckets(TextFile file, int skip, String text) {
+        try (BufferedReader reader = new BufferedReader(file.reader())) {
+            return reader.lines()
+                    .skip(skip)
+                    .anyMatch(line ->
+                            line.contains(text) && BUCKET.matcher(line.strip()).matches());
+        } catch (IOException e) {
+            throw TextFile.unreadable(file.name(), e);
+        } catch (UncheckedIOException e) {
+            throw TextFile.unreadable(file.name(), Objects.requireNonNull(e.getCause()));
+        }
     }
 
     private static String chosen(List<String> metrics, DelayFileOptions options) {

@@ -124,6 +124,20 @@ class CumulativeHistogramTest {
     }
 
     @Test
+    void the_last_word_of_a_metric_is_its_unit() {
+        assertDistribution(
+                SavedDelayFile.list(folder, SCRAPE.replace("rpc_", "ms_rpc_"), "cumulative, metric ms_rpc_seconds"));
+    }
+
+    @Test
+    void buckets_are_noticed_after_many_other_metrics() {
+        String scrape = "# TYPE up gauge\n" + "up 1\n".repeat(5_000) + SCRAPE;
+
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, scrape, "s"))
+                .hasMessageContaining("add the option 'cumulative'");
+    }
+
+    @Test
     void weights_that_merely_rise_are_weights_with_a_remark() {
         DelayFile.Reading reading =
                 SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, column bucket, weights count");
@@ -165,7 +179,7 @@ class CumulativeHistogramTest {
             le,count¶2,70¶4,29                       :: ms, cumulative   :: d:3: the count is below that of a lower bound
             le,count¶2,7¶4,9¶2,8¶4,12                :: ms, cumulative   :: d:4: the bound 2 is in line 2 too
             le,count¶2,0¶4,0¶+Inf,9                  :: ms, cumulative   :: no cumulative bucket with a finite bound
-            le,n¶2,700¶4,1001¶8,1000                 :: ms, weights n    :: looks like a cumulative histogram
+            le,n¶2,700¶4,1010¶8,1000                 :: ms, weights n    :: looks like a cumulative histogram
             le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
