@@ -297,6 +297,21 @@ class FlowControlTest {
     }
 
     @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"delay: 2100ms", "delay: 1ms + p0 <-> all 2100ms"})
+    void a_group_with_very_long_delays_follows_a_rising_load(String delay) {
+        LoadedGroup<?> group = LoadedGroup.of(setting("LastVoting", 3, delay, "timeout: 10s"));
+        group.load(1);
+        group.runUntil(60);
+
+        group.load(10);
+        group.runUntil(200);
+
+        // an instance takes 8.4 s
+        assertThat(group.open()).isLessThan(150);
+    }
+
+    @Tag("medium")
     @Test
     void timeouts_that_a_pause_has_stretched_become_short_again_although_the_coordinator_is_dead() {
         LoadedGroup<?> group =

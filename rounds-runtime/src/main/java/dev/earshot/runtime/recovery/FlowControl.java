@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A timeout is at least two round trips. So a queue causes no retries.
  *   <li>A member that hears no majority parks all instances but one. So an outage spoils few.
  *   <li>Afterwards each result wakes two parked instances, the lowest first. So round trips are measured as they grow.
- *   <li>While instances and round trips are very long, an instance begins only when another ends. So queues stop growing.
+ *   <li>While instances and queues are very long, an instance begins only when another ends. So queues stop growing.
  *   <li>A peer that answers later than a majority is sent no needless results, and one that answers far later is suspected.
  * </ol>
  *
@@ -41,13 +41,13 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     static final long LONGEST_TIMEOUT = 60 * SECOND;
 
     /** Twice the longest round trip for which the default timeout promises progress. */
-    private static final long LONG_TRIP = 4 * SECOND;
+    private static final long LONG_QUEUE = 4 * SECOND;
 
     /** A peer that answers so much later than a majority has the messages of a whole instance in its queue. */
     private static final long FAR_BEHIND = SECOND / 4;
 
     /** Well above what rule 4 lets a coordinator's queue reach, since replacing a busy coordinator adds to the load. */
-    private static final long BURIED = 4 * LONG_TRIP;
+    private static final long BURIED = 4 * LONG_QUEUE;
 
     /** So few instances make no queue. They are not measured, and keep the timeouts of their policy. */
     private static final int FEW = 2;
@@ -87,11 +87,11 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         if (cutOffSince != NONE) {
             return State.PROBE;
         }
-        return lastTook > LONG_TRIP && hasLongTrips() ? State.SATURATED : State.OPEN;
+        return lastTook > LONG_QUEUE && hasLongQueues() ? State.SATURATED : State.OPEN;
     }
 
-    private boolean hasLongTrips() {
-        return trips.toSlowest(member.clock()) > LONG_TRIP;
+    private boolean hasLongQueues() {
+        return trips.longestQueue(member.clock()) > LONG_QUEUE;
     }
 
     private boolean isBusy() {
@@ -203,7 +203,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
                 member.instances().stream()
                         .filter(other -> other.isUndecided && other.number != it.number)
                         .forEach(this::park);
-            } else if (timeouts >= TURN || !hasLongTrips()) {
+            } else if (timeouts >= TURN || !hasLongQueues()) {
                 toWake++;
             }
         }

@@ -8,7 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the round trip to each peer, with all queues on the way. A queue and a slow network are not told apart.
+ * Measures the round trip to each peer, with all queues on the way. What it takes beyond the shortest one is
+ * taken for a queue.
  *
  * <p>As with the timestamps of TCP (RFC 7323), the times ride on batches that are sent anyway, and each is compared only with
  * the clock that gave it. All are nanoseconds.
@@ -29,6 +30,7 @@ final class RoundTripMeter {
         long offset = NONE;
 
         long trip;
+        long shortest = Long.MAX_VALUE;
         long measuredAt;
     }
 
@@ -82,6 +84,7 @@ final class RoundTripMeter {
                 && sample <= TimeoutPolicy.LONGEST.toNanos()) {
             boolean isOutdated = !isFresh(peer, peer.trip, now) || sample < peer.trip / DRAINED;
             peer.trip = isOutdated ? sample : Math.max(sample, peer.trip - (peer.trip - sample) / DECAY);
+            peer.shortest = Math.min(peer.shortest, sample);
             peer.measuredAt = now;
             bound = 0;
             for (Peer any : peers) {
@@ -106,6 +109,15 @@ final class RoundTripMeter {
     long toSlowest(long now) {
         summarise(now);
         return longest;
+    }
+
+    /** The most by which the round trip to a peer exceeds the shortest one to that peer. */
+    long longestQueue(long now) {
+        long queue = 0;
+        for (int q = 0; q < peers.length; q++) {
+            queue = Math.max(queue, to(q, now) - peers[q].shortest);
+        }
+        return queue;
     }
 
     /** No round trip is longer. This needs no clock, since it counts outdated measurements too. */
