@@ -188,7 +188,9 @@ class EarlyClosingCheckTest {
 
         assertThat(lines.get(own.where().line() - 1)).contains("closesAsk(in)");
         assertThat(lines.get(inherited.where().line() - 1)).contains("ready = ");
-        assertThat(inherited.text()).startsWith("enough() of round Gather, inherited from ToCoordinator, can close");
+        assertThat(inherited.text())
+                .startsWith("enough() of round Gather, inherited from ToCoordinator, can close")
+                .contains("; override enough(), and make it true only");
     }
 
     @Test
