@@ -146,9 +146,12 @@ final class Headline {
         List<SettingSummary> best = new ArrayList<>();
         List<String> clauses = new ArrayList<>();
         List<String> open = new ArrayList<>();
+        List<String> unranked = new ArrayList<>();
         for (Ranking ranking : rankings) {
             List<SettingSummary> good = judged(ranking.settings(), Verdict.AS_GOOD);
-            if (good.isEmpty()) {
+            if (ranking.ratios().isEmpty()) {
+                unranked.add(ranking.label());
+            } else if (good.isEmpty()) {
                 open.add(ranking.label());
             } else {
                 clauses.add(name(good.get(0)) + (best.isEmpty() ? WITHIN : "") + " for " + ranking.label());
@@ -157,7 +160,8 @@ final class Headline {
         }
         return new Finding(
                 ToldResults.enumeration(clauses, MAX_NAMED)
-                        + (open.isEmpty() ? "" : ", while the runs cannot tell for " + String.join(" and ", open)),
+                        + (open.isEmpty() ? "" : ", while the runs cannot tell for " + String.join(" and ", open))
+                        + (unranked.isEmpty() ? "" : ", and all fail for " + String.join(" and ", unranked)),
                 best);
     }
 
@@ -170,7 +174,16 @@ final class Headline {
                 .map(this::name)
                 .filter(name::equals)
                 .count();
-        return new Finding(name + WITHIN + where + (worse == 0 ? "" : ", but worse for " + worse), good);
+        long failed = summary.settings().stream()
+                .filter(it -> name(it).equals(name) && !verdicts.containsKey(it.setting()))
+                .count();
+        return new Finding(
+                name
+                        + WITHIN
+                        + where
+                        + (worse == 0 ? "" : ", but worse for " + worse)
+                        + (failed == 0 ? "" : ", and fails for " + failed),
+                good);
     }
 
     /** Those with this verdict, the fastest first. */
