@@ -80,7 +80,8 @@ final class CumulativeHistogram {
                 weighted.links(),
                 LabelMatcher.count(buckets.size(), "cumulative bucket")
                         + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")
-                        + ", " + drawn.summary() + remarkOnOverflow(1 - highest.count() / total) + drawn.hint());
+                        + ", " + drawn.summary() + "; delays are rounded up to their bounds"
+                        + remarkOnOverflow(1 - highest.count() / total) + drawn.hint());
     }
 
     private static String remarkOnOverflow(double share) {

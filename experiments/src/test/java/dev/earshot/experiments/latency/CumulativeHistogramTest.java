@@ -79,7 +79,7 @@ class CumulativeHistogramTest {
                                 + " option 'cumulative' if each count includes those of shorter delays, or else 'not cumulative'");
         assertThat(SavedDelayFile.list(folder, BUCKETS, options + ", cumulative")
                         .summary())
-                .isEqualTo("6 cumulative buckets, one way, 2 to 8 ms");
+                .isEqualTo("6 cumulative buckets, one way, 2 to 8 ms; delays are rounded up to their bounds");
     }
 
     @Test
@@ -88,8 +88,9 @@ class CumulativeHistogramTest {
 
         assertDistribution(reading);
         assertThat(reading.summary())
-                .isEqualTo("3 cumulative buckets, summed over 2 series, one way, 2 to 8 ms;"
-                        + " 0.500 % of the delays exceed the highest bound, and are shortened to it");
+                .isEqualTo(
+                        "3 cumulative buckets, summed over 2 series, one way, 2 to 8 ms; delays are rounded up to their bounds;"
+                                + " 0.500 % of the delays exceed the highest bound, and are shortened to it");
         assertThatThrownBy(() -> SavedDelayFile.list(folder, SCRAPE, "cumulative"))
                 .hasMessage(
                         "d has cumulative histograms of rpc_seconds, body_bytes; choose one with the option 'metric NAME'");
