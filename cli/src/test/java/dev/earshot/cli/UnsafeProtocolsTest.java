@@ -51,6 +51,15 @@ class UnsafeProtocolsTest {
         assertThat(compared("safe", "safe")).doesNotContain("violated");
     }
 
+    @Test
+    void also_if_the_baseline_lacks_the_setting_with_the_violation() {
+        study("FloodMin").run("--out", "unsafe");
+        Study.in(folder, "protocol=LastVoting", "n=3", "delay=5ms", "loss=0", "timeout=50ms", "synchrony=acknowledged")
+                .run("--out", "lossless");
+
+        assertThat(compared("lossless", "unsafe")).containsOnlyOnce(WARNING);
+    }
+
     private String compared(String first, String second) {
         return Ran.in(folder, "experiment", "compare", first, second, "--ignore", "protocol")
                 .out();

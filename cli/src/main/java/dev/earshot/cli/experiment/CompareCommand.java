@@ -225,8 +225,10 @@ final class CompareCommand extends Question {
                     .append(figure(one.second(), criterion))
                     .append('\n'));
             help(one, verdict).forEach(line -> text.append(line.indent(10)));
-            UnsafeProtocols.warning(comparison, one, verdict == Verdict.WORSE ? Compared::first : Compared::second)
-                    .ifPresent(line -> text.append(line.indent(10)));
+            Optional<String> unsafeWinner = verdict == Verdict.WORSE
+                    ? UnsafeProtocols.warning(one.first(), comparison.allFirst())
+                    : UnsafeProtocols.warning(one.second(), comparison.allSecond());
+            unsafeWinner.ifPresent(line -> text.append(line.indent(10)));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
  * Two sets of results, setting by setting.
  *
  * @param settings those that both have
- * @param onlyFirst how many settings only the first one has
- * @param onlySecond how many settings only the second one has
+ * @param allFirst the runs of each setting of the first one, also if the second lacks it
+ * @param allSecond those of the second one
  */
-public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond) {
+public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond) {
     private static final double RISK = 0.05;
     private static final Set<Criterion> OF_SINGLE_RUNS =
             Set.of(Criterion.MEDIAN, Criterion.TAIL, Criterion.TAIL_WITHIN);
@@ -99,7 +99,17 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                         new Compared(setting, sample, other, Difference.between(sample.latencies, other.latencies)));
             }
         });
-        return new Comparison(settings, a.size() - settings.size(), b.size() - settings.size());
+        return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()));
+    }
+
+    /** How many settings only the first one has. */
+    public int onlyFirst() {
+        return allFirst.size() - settings.size();
+    }
+
+    /** How many settings only the second one has. */
+    public int onlySecond() {
+        return allSecond.size() - settings.size();
     }
 
     /** The keys of which two folders have no value in common. */

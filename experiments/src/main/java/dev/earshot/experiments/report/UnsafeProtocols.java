@@ -1,7 +1,6 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.report.Comparison.Compared;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Warns of a protocol that is ranked in one setting, although it has violated a claim in another. */
@@ -45,17 +44,24 @@ public final class UnsafeProtocols {
                 .toList();
     }
 
-    /** The warning for one side of a compared setting, if its protocol has violated a claim only in other settings. */
-    public static Optional<String> warning(Comparison comparison, Compared one, Function<Compared, ComparedRuns> side) {
-        List<String> protocols = side.apply(one).values(Key.PROTOCOL);
-        List<String> violations = comparison.settings().stream()
-                .filter(other -> side.apply(other).refuted() > 0
-                        && side.apply(other).values(Key.PROTOCOL).equals(protocols))
-                .map(other -> label(other.setting(), comparison.varied()))
+    /** The warning for one setting of a stored study, if its protocol has violated a claim only in other settings. */
+    public static Optional<String> warning(ComparedRuns one, List<ComparedRuns> study) {
+        List<String> protocols = one.values(Key.PROTOCOL);
+        List<String> violations = study.stream()
+                .filter(other ->
+                        other.refuted() > 0 && other.values(Key.PROTOCOL).equals(protocols))
+                .map(other -> difference(other, one))
                 .toList();
-        return violations.isEmpty() || side.apply(one).refuted() > 0
+        return violations.isEmpty() || one.refuted() > 0
                 ? Optional.empty()
                 : Optional.of(warning(String.join(" or ", protocols), violations));
+    }
+
+    private static String difference(ComparedRuns named, ComparedRuns from) {
+        return Stream.of(Key.values())
+                .filter(key -> !named.values(key).equals(from.values(key)))
+                .map(key -> key.word() + "=" + String.join(" or ", named.values(key)))
+                .collect(Collectors.joining(", ", "(", ")"));
     }
 
     private static String label(Map<Key, String> texts, List<Key> varied) {

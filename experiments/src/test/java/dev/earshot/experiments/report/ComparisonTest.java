@@ -56,8 +56,8 @@ class ComparisonTest {
         return new Comparison(
                 List.of(new Comparison.Compared(
                         Map.of(), first, second, Difference.between(first.latencies, second.latencies))),
-                0,
-                0);
+                List.of(first),
+                List.of(second));
     }
 
     private static Set<Criterion> worse(ComparedRuns first, ComparedRuns second) {
