@@ -80,10 +80,17 @@ class PreviousReleaseTest {
                 int replaced = p;
                 members.get(p).destroyForcibly().onExit().join();
                 loadUntil(decisions -> !told(decisions, replaced));
-                earshot(NEW_JDK, upgraded, "new-p" + p, "node", "group.conf", "p" + p);
+                members.set(p, earshot(NEW_JDK, upgraded, "new-p" + p, "node", "group.conf", "p" + p));
                 loadUntil(decisions -> told(decisions, 0, 1, 2));
                 oldClientIsServedBy(p);
             }
+
+            // the formats are unchanged, so a member can go back
+            members.get(0).destroyForcibly().onExit().join();
+            loadUntil(decisions -> !told(decisions, 0));
+            earshot(OWN_JDK, PREVIOUS, "back-p0", "node", "group.conf", "p0");
+            loadUntil(decisions -> told(decisions, 0, 1, 2));
+            assertThat(said("back-p0")).contains("has read its journal");
 
             proposals.forEach(proposal -> check(proposal.join()));
             List<CompletableFuture<Decisions<Object>>> again = new ArrayList<>();
