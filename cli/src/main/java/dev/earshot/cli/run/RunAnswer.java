@@ -270,8 +270,9 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         data.put("results", tally.results());
         Map<String, Object> origins = ToldResults.data(tally.origins());
         if (origins != null && tally.unwatched().isPresent()) {
-            // a client does not see whether members fell back
+            // a client does not see the timers of members
             origins.remove("fell_back");
+            origins.remove("overridden");
         }
         data.put("origins", origins);
         data.put("remembered", tally.remembered());
