@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The journal state of one group, including the changes that are not yet written. */
@@ -218,7 +219,7 @@ final class GroupJournal {
     }
 
     Recovered recovered() {
-        Map<Long, Persisted> persisted = new LinkedHashMap<>();
+        Map<Long, Persisted> persisted = new TreeMap<>();
         live.forEach((number, it) ->
                 persisted.put(number, new Persisted(it.round, List.copyOf(it.states), it.result, it.resultRound)));
         Map<Long, Object> results = new LinkedHashMap<>();
