@@ -8,7 +8,6 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.node.Member;
-import dev.earshot.runtime.node.NoResultException;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.InstanceBar;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -125,8 +125,9 @@ class FrozenJournalsTest {
         start(FrozenGroup.REBORN, release, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);
         assertThat(decide(0, 4, 999)).isEqualTo(10);
+        // p0 is down, and may know the result of this barred instance
         assertThatThrownBy(members.get(2).propose(2, 999).toCompletableFuture()::join)
-                .hasCauseInstanceOf(NoResultException.class);
+                .hasCauseInstanceOf(RejectedExecutionException.class);
 
         start(FrozenGroup.TORN, release, 1, 2);
         assertThat(decide(0, 2, "later")).isEqualTo("p0".repeat(900));
