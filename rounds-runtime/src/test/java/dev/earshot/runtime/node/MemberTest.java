@@ -557,6 +557,9 @@ class MemberTest {
         start(0);
 
         assertThat(get(members.get(0).status()).journalBytes()).isLessThan(64 << 20);
+        // what the checkpoint of this start leaves out stays in memory until the next
+        stop(0);
+        start(0);
         assertThat(get(members.get(0).propose(4500, "other"))).isEqualTo(large);
         assertThatThrownBy(() -> get(members.get(0).propose(1, "other"))).isInstanceOf(NoResultException.class);
     }
