@@ -219,7 +219,7 @@ final class CumulativeDetector {
     }
 
     private boolean rises() {
-        return neverFalls() && counts[0] < (1 - DIP) * last();
+        return neverFalls() && counts[0] < last();
     }
 
     /** As a weight, its count would draw delays that were never measured. */

@@ -138,6 +138,15 @@ class CumulativeHistogramTest {
                 .hasMessageContaining("add the option 'cumulative'");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " :: ",
+            value = {"le :: ms, weights n", "le :: ms, column le", "bucket :: ms, weights n"})
+    void counts_are_refused_even_if_the_first_bucket_has_nearly_all(String bound, String options) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, bound + ",n¶2,990¶4,1000¶4096,1000", options))
+                .hasMessageContaining("add the option 'cumulative'");
+    }
+
     @Test
     void weights_that_merely_rise_are_weights_with_a_remark() {
         DelayFile.Reading reading =
