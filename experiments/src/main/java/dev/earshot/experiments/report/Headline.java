@@ -161,7 +161,7 @@ final class Headline {
         return new Finding(
                 ToldResults.enumeration(clauses, MAX_NAMED)
                         + (open.isEmpty() ? "" : ", while the runs cannot tell for " + String.join(" and ", open))
-                        + (unranked.isEmpty() ? "" : ", and all fail for " + String.join(" and ", unranked)),
+                        + (unranked.isEmpty() ? "" : ", and none is ranked for " + String.join(" and ", unranked)),
                 best);
     }
 
@@ -174,7 +174,7 @@ final class Headline {
                 .map(this::name)
                 .filter(name::equals)
                 .count();
-        long failed = summary.settings().stream()
+        long unranked = summary.settings().stream()
                 .filter(it -> name(it).equals(name) && !verdicts.containsKey(it.setting()))
                 .count();
         return new Finding(
@@ -182,7 +182,7 @@ final class Headline {
                         + WITHIN
                         + where
                         + (worse == 0 ? "" : ", but worse for " + worse)
-                        + (failed == 0 ? "" : ", and fails for " + failed),
+                        + (unranked == 0 ? "" : ", and is not ranked for " + unranked),
                 good);
     }
 

@@ -104,9 +104,9 @@ class HeadlineTest {
     @Test
     void a_recommendation_says_where_nothing_was_decided() {
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 10 20 1? 20"))
-                .endsWith("for 3 of the 4 values of delay, and fails for 1.");
+                .endsWith("for 3 of the 4 values of delay, and is not ranked for 1.");
         assertThat(headline(TWO + "delay: [1ms, 2ms]\n", "10 20 1? 1?"))
-                .endsWith("for delay=1ms, and all fail for delay=2ms.");
+                .endsWith("for delay=1ms, and none is ranked for delay=2ms.");
     }
 
     @Test
