@@ -141,6 +141,16 @@ class BacklogTest {
         assertThat(scenario.backlog("0.8").open()).isLessThan(LONG);
     }
 
+    /** In the first phase of Paxos, the others wait for p0 before they have sent it anything. */
+    @Tag("medium")
+    @Test
+    void a_group_recovers_although_only_the_links_of_its_coordinator_have_queues() {
+        Scenario scenario =
+                new Scenario("Paxos", 3, 20, "delay: 100ms", "bandwidth: 100/s", "partition: p0 | p1 p2@20s..50s");
+
+        assertThat(scenario.backlog("0.8").open()).isLessThan(1);
+    }
+
     /** The first round of OneThirdRule waits for all, so after a crash that nobody suspects, each instance times out. */
     @Tag("medium")
     @Test

@@ -11,6 +11,8 @@ import java.util.Arrays;
  * retransmission, since a lost message could otherwise block its receiver.
  */
 final class Outbound {
+    private static final int FIRST_COORDINATOR = 0;
+
     private final int n;
     private final int self;
     private final boolean announcesAlways;
@@ -21,8 +23,11 @@ final class Outbound {
     private Past past;
     private Outgoing<Object> out;
     private int round = -1;
-    /** The only receiver of the last messages, if they had just one. */
-    int receiver = TimeoutFloor.NOBODY;
+    /**
+     * The only receiver of the last messages, if they had just one. A process that has sent nothing yet is taken to wait for
+     * the first coordinator, as in the first phase of Paxos.
+     */
+    int awaited = FIRST_COORDINATOR;
 
     /**
      * Of process {@code self}.
@@ -72,7 +77,7 @@ final class Outbound {
     void clear() {
         out.clear();
         round = -1;
-        receiver = TimeoutFloor.NOBODY;
+        awaited = FIRST_COORDINATOR;
         announces = announcesAlways;
         past = ownPast;
         if (past != null) {
@@ -145,9 +150,9 @@ final class Outbound {
         int only = out.onlyDestination();
         if (announces != announcesAlways) {
             // an instance that has fallen back hears from all
-            receiver = TimeoutFloor.NOBODY;
+            awaited = TimeoutFloor.NOBODY;
         } else if (!out.isSilent()) {
-            receiver = only < 0 ? TimeoutFloor.NOBODY : only;
+            awaited = only < 0 ? TimeoutFloor.NOBODY : only;
         }
         if (out.isBroadcast() || out.isSilent()) {
             Object payload = out.isSilent() ? nothing() : out.to(self);

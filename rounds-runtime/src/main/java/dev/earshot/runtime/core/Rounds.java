@@ -577,7 +577,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private long floor() {
-        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), outbound.receiver);
+        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), outbound.awaited);
     }
 
     /** A part of a timed round's timeout is over. */

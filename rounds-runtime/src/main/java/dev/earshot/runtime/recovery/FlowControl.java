@@ -98,16 +98,16 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         return member.instanceCount() > FEW;
     }
 
-    /** Rule 1. An undecided instance waits for a majority and for its only receiver. A decided one repeats for the slowest. */
+    /** Rule 1. An undecided instance waits for a majority and for its coordinator. A decided one repeats for the slowest. */
     @Override
-    public long nanos(boolean isDecided, int receiver) {
+    public long nanos(boolean isDecided, int awaited) {
         if (!isBusy()) {
             return 0;
         }
         long now = member.clock();
         long trip = isDecided ? trips.toSlowest(now) : trips.toMajority(now);
-        if (receiver != NOBODY && !isBuried(receiver)) {
-            trip = Math.max(trip, trips.to(receiver, now));
+        if (awaited != NOBODY && !isBuried(awaited)) {
+            trip = Math.max(trip, trips.to(awaited, now));
         }
         peakTrip = Math.max(peakTrip, trip);
         return Math.min(2 * trip, LONGEST_TIMEOUT);
