@@ -34,12 +34,16 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                 .filter(column ->
                         columns.cells(column).stream().map(BucketTable::bare).anyMatch(CellNumberParser::isNumber))
                 .toList();
+        Optional<Integer> firstOfTwo =
+                candidates.stream().findFirst().filter(first -> counts.isEmpty() && candidates.size() == 2);
         return options.column()
                 .map(columns::find)
                 .or(() -> only(candidates, column -> namesBounds(columns.name(column))))
+                // counts are often named after the delay that they count, as in rtt_seconds_bucket
+                .or(() -> firstOfTwo.filter(first -> DelayColumnChooser.namesBins(columns.name(first))))
                 .or(() -> only(candidates, column -> DelayColumnChooser.namesDelays(columns.name(column))))
                 .or(() -> only(candidates, column -> !namesCumulative(columns.name(column))))
-                .or(() -> candidates.stream().findFirst().filter(first -> counts.isEmpty() && candidates.size() == 2))
+                .or(() -> firstOfTwo)
                 .flatMap(bounds -> counts.or(() -> only(candidates, column -> column != bounds))
                         .or(() -> only(candidates, column -> column != bounds && namesCumulative(columns.name(column))))
                         .map(column -> new BucketTable(columns, options, bounds, column)));

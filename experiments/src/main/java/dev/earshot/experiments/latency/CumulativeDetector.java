@@ -131,7 +131,8 @@ final class CumulativeDetector {
 
     private static boolean risesAlongNamedBounds(ColumnLayout columns, DelayFileOptions options) {
         return IntStream.range(0, columns.width())
-                .filter(bounds -> BucketTable.namesBounds(columns.name(bounds)))
+                .filter(bounds -> BucketTable.namesBounds(columns.name(bounds))
+                        || (options.column().isEmpty() && DelayColumnChooser.namesBins(columns.name(bounds))))
                 .anyMatch(bounds -> IntStream.range(0, columns.width())
                         .filter(counts -> counts != bounds)
                         .anyMatch(counts ->
@@ -163,7 +164,7 @@ final class CumulativeDetector {
         if (isNamedCumulative()) {
             return neverFalls() || risesInEachSeries();
         }
-        return mayBeCumulative() && (hasInfiniteBound || endsWithEmptyBucket() || endsAtWhole());
+        return (neverFalls() && (hasInfiniteBound || endsWithEmptyBucket())) || (mayBeCumulative() && endsAtWhole());
     }
 
     /** Weights that sum to 1 or 100 are probabilities, however they rise. */

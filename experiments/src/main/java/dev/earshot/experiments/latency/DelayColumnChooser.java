@@ -53,6 +53,11 @@ final class DelayColumnChooser {
                 || DelayUnit.inColumnName(name).isPresent();
     }
 
+    static boolean namesBins(String name) {
+        String words = LabelMatcher.words(name);
+        return BIN.matcher(words).matches() && !BOOKKEEPING.matcher(words).matches();
+    }
+
     /** The column of delays among these numeric ones. */
     int among(List<Integer> numeric) {
         if (numeric.isEmpty()) {

@@ -49,6 +49,10 @@ class CumulativeHistogramTest {
             time,le,value¶17,2,7.0¶17,4,9.9¶17,8,10               :: ms, column le, weights value
             job,le,n¶a,2,70¶a,4,99¶a,8,100¶b,2,900                :: ms, metric a
             upper_bound,n¶2,700¶4,990¶8,1000¶16,1000              :: ms, weights n
+            bucket_ms,Value¶2,35.0¶4,49.5¶8,50.0                  :: ms
+            bucket,latency_count¶2,700¶4,990¶8,1000               :: ms
+            upper_bound,rtt_bucket¶2,700¶4,990¶8,1000¶+Inf,1000   :: ms
+            le,sum(rate(rtt_bucket[5m])) by (le)¶2,7¶4,9.9¶8,10   :: ms
             rtt,percent¶2,70¶4,99¶8,100                           :: ms, weights percent
             upper,hits¶1,0¶2,700¶4,990¶8,1000¶16,1000             :: ms, weights hits
             2 700¶4 990¶8 1000¶64 1000                            :: ms, column 1, weights 2
@@ -191,6 +195,7 @@ class CumulativeHistogramTest {
             le,count¶2,0¶4,0¶+Inf,9                  :: ms, cumulative   :: no cumulative bucket with a finite bound
             le,n¶2,700¶4,1010¶8,1000                 :: ms, weights n    :: looks like a cumulative histogram
             le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
+            bucket,n¶2,5000¶4,5000¶8,5000            :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
