@@ -60,6 +60,15 @@ class UnsafeProtocolsTest {
         assertThat(compared("lossless", "unsafe")).containsOnlyOnce(WARNING);
     }
 
+    @Test
+    void a_faster_baseline_gets_a_warning_in_the_setting_of_its_violation() {
+        study("FloodMin").with("loss=0.4").run("--out", "unsafe");
+        study("LastVoting").with("loss=0.4").run("--out", "safe");
+
+        assertThat(compared("unsafe", "safe"))
+                .containsPattern("warning: FloodMin violated a claim in [0-9]+ of the 20 runs of this setting");
+    }
+
     private String compared(String first, String second) {
         return Ran.in(folder, "experiment", "compare", first, second, "--ignore", "protocol")
                 .out();

@@ -44,15 +44,19 @@ public final class UnsafeProtocols {
                 .toList();
     }
 
-    /** The warning for one setting of a stored study, if its protocol has violated a claim only in other settings. */
+    /** The warning for one setting of a stored study, if its protocol has violated a claim there or elsewhere. */
     public static Optional<String> warning(ComparedRuns one, List<ComparedRuns> study) {
         List<String> protocols = one.values(Key.PROTOCOL);
+        if (one.refuted() > 0) {
+            return Optional.of("warning: " + String.join(" or ", protocols) + " violated a claim in " + one.refuted()
+                    + " of the " + one.runs() + " runs of this setting, however fast it is");
+        }
         List<String> violations = study.stream()
                 .filter(other ->
                         other.refuted() > 0 && other.values(Key.PROTOCOL).equals(protocols))
                 .map(other -> difference(other, one))
                 .toList();
-        return violations.isEmpty() || one.refuted() > 0
+        return violations.isEmpty()
                 ? Optional.empty()
                 : Optional.of(warning(String.join(" or ", protocols), violations));
     }
