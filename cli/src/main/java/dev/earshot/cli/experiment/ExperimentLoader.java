@@ -11,10 +11,12 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Models;
+import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.file.ExperimentFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.run.Origin;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -134,11 +136,21 @@ final class ExperimentLoader {
                         setting.protocol(), experiment.axes().getOrDefault(Key.ADVERSARY, List.of())));
         Set<Class<?>> tested = new HashSet<>();
         for (var setting : experiment.settings()) {
+            requireAcknowledged(setting);
             if (tested.add(setting.protocol().type())) {
                 Protocols.warnOfHashOrder(setting.protocol(), console);
             }
         }
         return experiment;
+    }
+
+    private static void requireAcknowledged(Setting setting) {
+        if (setting.protocol().spec().synchrony() == Spec.Synchrony.SYNCHRONOUS
+                && !setting.parameters().synchronous()) {
+            throw new InputException(setting.protocol().name()
+                    + " is synchronous, so a late message can make it decide wrongly; to study it anyway, add"
+                    + " 'synchrony: acknowledged' to the file, or --set synchrony=acknowledged");
+        }
     }
 
     /** Values are separated by commas outside of parentheses. */
