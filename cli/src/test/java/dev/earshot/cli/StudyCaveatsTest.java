@@ -49,6 +49,31 @@ class StudyCaveatsTest {
         assertThat(compared("near", "far", "delay")).contains("worse: ").doesNotContain("better");
     }
 
+    @Test
+    void a_slow_timeout_does_not_win_because_the_fast_ones_end_within_the_warm_up() {
+        Study study = lastVoting().with("crash=p0", "instances=20", "warm-up=2s", "repetitions=8");
+
+        assertThat(study.with("timeout=20ms,200ms").run("--out", "both").out())
+                .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up");
+        assertThat(study.run("tune", "--over", "timeout=20ms..200ms").out())
+                .containsPattern("no winner: the runs of 20ms to .* ended within the warm-up")
+                .contains("confirmed=0");
+
+        study.with("timeout=20ms").run("--out", "fast");
+        study.with("timeout=200ms").run("--out", "slow");
+        assertThat(compared("fast", "slow", "timeout"))
+                .contains("ended within their warm-up")
+                .doesNotContain("are needed");
+    }
+
+    @Test
+    void a_synchronous_algorithm_is_refused_with_the_key_that_allows_it_and_leaves_no_folder() {
+        Ran ran = lastVoting().with("protocol=FloodMin").run("--out", "e");
+
+        assertThat(ran.err()).contains("--set synchrony=acknowledged");
+        assertThat(folder.resolve("e")).doesNotExist();
+    }
+
     private String compared(String first, String second, String key) {
         return Ran.in(folder, "experiment", "compare", first, second, "--ignore", key)
                 .out();

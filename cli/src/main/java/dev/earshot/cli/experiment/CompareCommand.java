@@ -216,7 +216,7 @@ final class CompareCommand extends Question {
             Verdict verdict = verdict(one, worse, open);
             text.append("          " + (isBetter(comparison, one, verdict) ? "better" : verdict.words())
                     + (byRatio ? ":" : " by the figures below;") + " ratio of " + shown
-                    + (open.containsKey(one) ? "; " + open.get(one).remedy(threshold) : "") + "\n");
+                    + (open.containsKey(one) ? "; " + remedy(one, open.get(one)) : "") + "\n");
             criteria.forEach(criterion -> text.append("          ")
                     .append(criterion.words())
                     .append(": ")
@@ -232,6 +232,14 @@ final class CompareCommand extends Question {
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
         return text.toString();
+    }
+
+    private String remedy(Compared one, CostRatio ratio) {
+        boolean isUnmeasured = Stream.of(one.first(), one.second())
+                .anyMatch(runs -> runs.pool().isEmpty() && !runs.lacksHistograms());
+        return isUnmeasured
+                ? "the runs without latencies ended within their warm-up; shorten that, or raise instances or limit"
+                : ratio.remedy(threshold);
     }
 
     /** A line with the values of an ignored key on each side; empty if they are the same. */

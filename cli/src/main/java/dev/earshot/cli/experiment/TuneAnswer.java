@@ -148,27 +148,33 @@ final class TuneAnswer {
         return Optional.ofNullable(result.ratios().get(point));
     }
 
-    private List<String> verdict(Tuner.Result result) {
+    private String whyNoWinner(Tuner.Result result) {
+        Summary summary = result.summary();
+        if (summary.broken().isPresent()) {
+            SettingSummary broken =
+                    summary.settings().get(summary.broken().get().setting());
+            return "a claim was false at " + broken.setting().texts().get(key);
+        }
+        List<Double> unmeasured = result.points().entrySet().stream()
+                .filter(it -> it.getValue().finishesWithinWarmUp())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!unmeasured.isEmpty()) {
+            return "the runs of " + stretches(result, unmeasured)
+                    + " ended within the warm-up; shorten that, or raise instances";
+        }
+        return "no value decided " + ComparisonWithBest.DECIDED_PERCENT + " % of its instances and has a finite "
+                + goal.name() + "; try another range, or raise limit";
+    }
 
+    private List<String> verdict(Tuner.Result result) {
         List<String> lines = new ArrayList<>(LatencyText.legend(
                 result.points().values().stream()
                         .flatMap(it -> it.latencies().stream())
                         .toList(),
                 List.of(goal)));
         if (result.winner().isEmpty()) {
-            lines.add("no winner: "
-                    + result.summary()
-                            .broken()
-                            .map(run -> "a claim was false at "
-                                    + result.summary()
-                                            .settings()
-                                            .get(run.setting())
-                                            .setting()
-                                            .texts()
-                                            .get(key))
-                            .orElse("no value decided " + ComparisonWithBest.DECIDED_PERCENT
-                                    + " % of its instances and has a finite " + goal.name()
-                                    + "; try another range, or raise limit"));
+            lines.add("no winner: " + whyNoWinner(result));
             return lines;
         }
         double winner = result.winner().get();

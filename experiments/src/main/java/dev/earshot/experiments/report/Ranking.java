@@ -84,6 +84,15 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         if (ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
             return Optional.empty();
         }
+        String question = "lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": ";
+        List<String> unmeasured = safe().stream()
+                .filter(SettingSummary::finishesWithinWarmUp)
+                .map(this::valueOfX)
+                .toList();
+        if (!unmeasured.isEmpty()) {
+            return Optional.of(question + "cannot tell, since " + x.word() + "=" + String.join(", ", unmeasured)
+                    + " ended within the warm-up");
+        }
         Optional<SettingSummary> winner = winner(LatencyStatistic.MEAN);
         List<String> tied = new ArrayList<>();
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
@@ -98,8 +107,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         }
         String best = winner.map(this::named)
                 .orElse(tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied));
-        StringBuilder text =
-                new StringBuilder("lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": " + best);
+        StringBuilder text = new StringBuilder(question + best);
         byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
         return Optional.of(text.toString());
     }

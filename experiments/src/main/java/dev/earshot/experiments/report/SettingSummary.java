@@ -49,6 +49,15 @@ public record SettingSummary(
         return 100 * sum(Metric.DECIDED) >= ComparisonWithBest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
     }
 
+    /** Whether its runs were done with their instances before the warm-up was over. It may then be the fastest. */
+    public boolean finishesWithinWarmUp() {
+        return latencies.isEmpty()
+                && !lacksHistograms
+                && setting.parameters().design().duration() == 0
+                && sum(Metric.CUT_OFF) == 0
+                && decides();
+    }
+
     /** Whether its load has steps, and its runs are known to stop proposing before the first. */
     boolean endsBeforeLoadSteps() {
         long step = setting.parameters().load().nextStep(0);
