@@ -53,8 +53,9 @@ class StudyCaveatsTest {
     void a_slow_timeout_does_not_win_because_the_fast_ones_end_within_the_warm_up() {
         Study study = lastVoting().with("crash=p0", "instances=20", "warm-up=2s", "repetitions=8");
 
-        assertThat(study.with("timeout=20ms,200ms").run("--out", "both").out())
-                .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up");
+        assertThat(study.with("timeout=20ms,200ms,100s").run("--out", "all").out())
+                .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up;"
+                        + " decides too few: 100s");
         assertThat(study.run("tune", "--over", "timeout=20ms..200ms").out())
                 .containsPattern("no winner: the runs of 20ms to .* ended within the warm-up")
                 .contains("confirmed=0");

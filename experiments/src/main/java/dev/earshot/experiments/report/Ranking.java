@@ -89,27 +89,29 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
                 .filter(SettingSummary::finishesWithinWarmUp)
                 .map(this::valueOfX)
                 .toList();
-        if (!unmeasured.isEmpty()) {
-            return Optional.of(question + "cannot tell, since " + x.word() + "=" + String.join(", ", unmeasured)
-                    + " ended within the warm-up");
-        }
-        Optional<SettingSummary> winner = winner(LatencyStatistic.MEAN);
+        Optional<SettingSummary> winner = unmeasured.isEmpty() ? winner(LatencyStatistic.MEAN) : Optional.empty();
         List<String> tied = new ArrayList<>();
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            if (ratio != null && winner.isEmpty()) {
+            if (winner.isEmpty() && (ratio != null || unmeasured.contains(valueOfX(other)))) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {
                 String answer = ratio != null ? words(ratio) : violates(other) ? VIOLATES : "decides too few";
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
         }
-        String best = winner.map(this::named)
-                .orElse(tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied));
+        String best = winner.map(this::named).orElseGet(() -> whyNoWinner(tied, unmeasured));
         StringBuilder text = new StringBuilder(question + best);
         byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
         return Optional.of(text.toString());
+    }
+
+    private String whyNoWinner(List<String> tied, List<String> unmeasured) {
+        if (!unmeasured.isEmpty()) {
+            return "cannot tell, since " + x.word() + "=" + String.join(", ", unmeasured) + " ended within the warm-up";
+        }
+        return tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied);
     }
 
     private String named(SettingSummary winner) {
