@@ -23,6 +23,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
             Pattern.compile("(.* )?(le|leq|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
     private static final Pattern COUNT_NAME =
             Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
+    private static final Pattern COUNT_OF_DELAYS = Pattern.compile("\\b(buckets?|counts?|total$)\\b");
     private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");
 
     /** By the options, else by the names of the columns, else by their order; empty if that leaves a choice. */
@@ -39,14 +40,28 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
         return options.column()
                 .map(columns::find)
                 .or(() -> only(candidates, column -> namesBounds(columns.name(column))))
-                // counts are often named after the delay that they count, as in rtt_seconds_bucket
-                .or(() -> firstOfTwo.filter(first -> DelayColumnChooser.namesBins(columns.name(first))))
-                .or(() -> only(candidates, column -> DelayColumnChooser.namesDelays(columns.name(column))))
-                .or(() -> only(candidates, column -> !namesCumulative(columns.name(column))))
-                .or(() -> firstOfTwo)
+                .or(() -> likelyBounds(columns, candidates, firstOfTwo))
                 .flatMap(bounds -> counts.or(() -> only(candidates, column -> column != bounds))
                         .or(() -> only(candidates, column -> column != bounds && namesCumulative(columns.name(column))))
                         .map(column -> new BucketTable(columns, options, bounds, column)));
+    }
+
+    private static Optional<Integer> likelyBounds(
+            ColumnLayout columns, List<Integer> candidates, Optional<Integer> firstOfTwo) {
+        if (firstOfTwo.isPresent() && DelayColumnChooser.namesBins(columns.name(firstOfTwo.get()))) {
+            // of bucket_total and rtt, or of bucket and rtt_seconds, either may have the counts
+            return namesPlainDelays(columns.name(candidates.get(1))) ? Optional.empty() : firstOfTwo;
+        }
+        return only(candidates, column -> DelayColumnChooser.namesDelays(columns.name(column)))
+                .or(() -> only(candidates, column -> !namesCumulative(columns.name(column))))
+                .or(() -> firstOfTwo);
+    }
+
+    /** True of rtt_ms, and false of counts that are named after their delay, such as rtt_seconds_bucket. */
+    static boolean namesPlainDelays(String name) {
+        return DelayColumnChooser.namesDelays(name)
+                && !namesCumulative(name)
+                && !COUNT_OF_DELAYS.matcher(LabelMatcher.words(name)).find();
     }
 
     static boolean namesBounds(String name) {

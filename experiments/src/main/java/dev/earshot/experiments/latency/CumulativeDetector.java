@@ -132,11 +132,18 @@ final class CumulativeDetector {
     private static boolean risesAlongNamedBounds(ColumnLayout columns, DelayFileOptions options) {
         return IntStream.range(0, columns.width())
                 .filter(bounds -> BucketTable.namesBounds(columns.name(bounds))
-                        || (options.column().isEmpty() && DelayColumnChooser.namesBins(columns.name(bounds))))
+                        || (options.column().isEmpty() && areBinsWithoutDelays(columns, bounds)))
                 .anyMatch(bounds -> IntStream.range(0, columns.width())
                         .filter(counts -> counts != bounds)
                         .anyMatch(counts ->
                                 new CumulativeDetector(new BucketTable(columns, options, bounds, counts)).rises()));
+    }
+
+    /** Beside a column of delays, buckets are mostly intervals of time, as in the result of a query. */
+    private static boolean areBinsWithoutDelays(ColumnLayout columns, int bins) {
+        return DelayColumnChooser.namesBins(columns.name(bins))
+                && IntStream.range(0, columns.width())
+                        .noneMatch(other -> other != bins && BucketTable.namesPlainDelays(columns.name(other)));
     }
 
     /** Refuses weights that look cumulative, and gives the summary's remark on those that only may be. */
@@ -223,9 +230,14 @@ final class CumulativeDetector {
         return neverFalls() && counts[0] < last();
     }
 
-    /** As a weight, its count would draw delays that were never measured. */
+    /**
+     * As a weight, its count would draw delays that were never measured. Weights that are all equal are an even mix of
+     * delays, unless those are called buckets.
+     */
     private boolean endsWithEmptyBucket() {
-        return last() >= MIN_REPEATED_COUNT && last() == counts[counts.length - 2];
+        return last() >= MIN_REPEATED_COUNT
+                && last() == counts[counts.length - 2]
+                && (rises() || DelayColumnChooser.namesBins(table.columns().name(table.bounds())));
     }
 
     /** Shares that end at 1 or 100 % and sum to more are no probabilities. */

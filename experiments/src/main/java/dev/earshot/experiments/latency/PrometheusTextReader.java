@@ -49,10 +49,17 @@ final class PrometheusTextReader {
                         unit(metric),
                         LabelMatcher.words(metric),
                         Direction.ONE_WAY));
-        buckets.stream()
+        List<Bucket> ofMetric = buckets.stream()
                 .filter(bucket -> bucket.metric().equals(metric))
-                .forEach(bucket -> histogram.add(bucket.labels(), bucket.bound(), bucket.count(), bucket.line()));
-        return histogram.reading();
+                .toList();
+        ofMetric.forEach(bucket -> histogram.add(bucket.labels(), bucket.bound(), bucket.count(), bucket.line()));
+        DelayFile.Reading reading = histogram.reading();
+        if (ofMetric.stream().map(Bucket::bound).noneMatch(CumulativeHistogram::isInfinite)) {
+            throw new IllegalArgumentException(
+                    options.file() + " has no bucket of " + metric
+                            + " with le=\"+Inf\", so its longest delays may be missing; save the whole scrape, or add that line");
+        }
+        return reading;
     }
 
     /** By convention the unit is the last word, so that of {@code ms_gateway_seconds} is not ms. */

@@ -65,7 +65,7 @@ class CumulativeHistogramTest {
             rtt,cumulative¶2,35¶4,49.5¶8,50                       :: ms
             rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000     :: ms, weights cum_count
             Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count
-            d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100 :: ms, column 2
+            d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100¶d_bucket{le="+Inf"} 100 :: ms, column 2
             """)
     void cumulative_counts_are_refused_by_that_name_and_read_with_the_option(String text, String options) {
         assertThatThrownBy(() -> SavedDelayFile.list(folder, text, options))
@@ -120,6 +120,8 @@ class CumulativeHistogramTest {
             seq,rtt,le¶1,4,5¶2,7,10¶3,5,5        :: ms, column rtt
             rtt,p¶1,0.1¶4,0.2¶5,0.35¶7,0.35      :: ms, weights p
             bucket,n¶1,5¶4,5¶5,5¶7,5             :: ms, weights n
+            rtt,n¶4,500¶5,500¶7,500              :: ms, weights n
+            bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms
             """)
     void files_that_only_resemble_one_are_read_without_a_remark(String text, String options) {
         DelayFile.Reading reading = SavedDelayFile.list(folder, text, options);
@@ -197,9 +199,11 @@ class CumulativeHistogramTest {
             le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
             bucket,n¶2,5000¶4,5000¶8,5000            :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
+            bucket_total,rtt¶700,2¶990,4¶1000,8      :: ms, cumulative   :: name its bounds with the option 'column NAME'
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
             d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
+            d_bucket{le="2"} 7¶d_count 10            :: ms, cumulative   :: has no bucket of d with le="+Inf"
             d_seconds_bucket{le="2"} 7               :: ms, cumulative   :: says s, but the unit given is ms
             rtt,ccdf¶2,0.3¶4,0.01¶8,0                :: ms, weights ccdf :: complementary cumulative
             Time,2,4,+Inf¶17,70,99,100               :: ms, column 2     :: cumulative histogram in a layout
