@@ -11,7 +11,7 @@ import java.util.Arrays;
  * retransmission, since a lost message could otherwise block its receiver.
  */
 final class Outbound {
-    private static final int FIRST_COORDINATOR = 0;
+    private static final int NOTHING_SENT = -2;
 
     private final int n;
     private final int self;
@@ -23,11 +23,7 @@ final class Outbound {
     private Past past;
     private Outgoing<Object> out;
     private int round = -1;
-    /**
-     * The only receiver of the last messages, if they had just one. A process that has sent nothing yet is taken to wait for
-     * the first coordinator, as in the first phase of Paxos.
-     */
-    int awaited = FIRST_COORDINATOR;
+    private int receiver = NOTHING_SENT;
 
     /**
      * Of process {@code self}.
@@ -77,7 +73,7 @@ final class Outbound {
     void clear() {
         out.clear();
         round = -1;
-        awaited = FIRST_COORDINATOR;
+        receiver = NOTHING_SENT;
         announces = announcesAlways;
         past = ownPast;
         if (past != null) {
@@ -124,6 +120,16 @@ final class Outbound {
         return round == current;
     }
 
+    /** Whether no round so far, the current one included, has sent anything. */
+    boolean hasOnlyListened(int current) {
+        return has(current) && receiver == NOTHING_SENT;
+    }
+
+    /** The only receiver of the last messages, or {@link TimeoutFloor#NOBODY}. */
+    int onlyReceiver() {
+        return receiver == NOTHING_SENT ? TimeoutFloor.NOBODY : receiver;
+    }
+
     /** Whether the current round has no message for a process outside this set. */
     boolean isOnlyFor(PidSet receivers) {
         int only = out.onlyDestination();
@@ -150,9 +156,9 @@ final class Outbound {
         int only = out.onlyDestination();
         if (announces != announcesAlways) {
             // an instance that has fallen back hears from all
-            awaited = TimeoutFloor.NOBODY;
+            receiver = TimeoutFloor.NOBODY;
         } else if (!out.isSilent()) {
-            awaited = only < 0 ? TimeoutFloor.NOBODY : only;
+            receiver = only < 0 ? TimeoutFloor.NOBODY : only;
         }
         if (out.isBroadcast() || out.isSilent()) {
             Object payload = out.isSilent() ? nothing() : out.to(self);

@@ -577,7 +577,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private long floor() {
-        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), outbound.awaited);
+        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), awaited());
+    }
+
+    /** A process waits for the one that it has asked. If it has asked nobody, as Paxos at first, that is its coordinator. */
+    private int awaited() {
+        return outbound.hasOnlyListened(current) ? coordinator() : outbound.onlyReceiver();
     }
 
     /** A part of a timed round's timeout is over. */
@@ -924,25 +929,39 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!suspicion.applies(suspected) || current >= suspicion.horizon || afterwards.isQuiet()) {
             return false;
         }
-        running = ENOUGH;
-        boolean vain = suspicion.awaitsOnlySuspects(suspected, others, current)
+        return suspicion.awaitsOnlySuspects(suspected, others, current)
                 || suspicion.isIdle(suspected, inbox, outbound) && isCoordinatorIn(suspected);
-        running = NONE;
-        return vain;
     }
 
-    /** The coordinator is the one that the process declares, or else one that {@code enough} asks for in this phase. */
     private boolean isCoordinatorIn(PidSet suspected) {
+        int index = coordinator();
+        return index != TimeoutFloor.NOBODY && suspected.contains(index);
+    }
+
+    /** The one that the process declares, else one that {@code enough} asks for in this phase, else nobody. */
+    private int coordinator() {
         if (host.process() instanceof CoordinatedProcess<?, ?> coordinated) {
-            return suspected.contains(coordinated.coord());
+            return declaredBy(coordinated);
         }
         context.named = -1;
+        running = ENOUGH;
         host.enough(inbox.mailbox());
+        running = NONE;
         if (context.named >= 0) {
             coordinator = context.named;
             coordinatesUntil = kind < order.opening() ? current + 1 : current - kind + order.size();
         }
-        return current < coordinatesUntil && suspected.contains(coordinator);
+        return current < coordinatesUntil ? coordinator : TimeoutFloor.NOBODY;
+    }
+
+    private int declaredBy(CoordinatedProcess<?, ?> process) {
+        try {
+            int index = process.coord().index();
+            return index < context.n ? index : TimeoutFloor.NOBODY;
+        } catch (RuntimeException undefined) {
+            // a proof covers only the algorithm's own calls, and an elected coordinator may not exist yet
+            return TimeoutFloor.NOBODY;
+        }
     }
 
     private void close(Cause cause) {
