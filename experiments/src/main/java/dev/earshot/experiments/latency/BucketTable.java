@@ -23,7 +23,6 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
             Pattern.compile("(.* )?(le|leq|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
     private static final Pattern COUNT_NAME =
             Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
-    private static final Pattern COUNT_OF_DELAYS = Pattern.compile("\\b(buckets?|counts?|total$)\\b");
     private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");
 
     /** By the options, else by the names of the columns, else by their order; empty if that leaves a choice. */
@@ -48,20 +47,32 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
 
     private static Optional<Integer> likelyBounds(
             ColumnLayout columns, List<Integer> candidates, Optional<Integer> firstOfTwo) {
-        if (firstOfTwo.isPresent() && DelayColumnChooser.namesBins(columns.name(firstOfTwo.get()))) {
-            // of bucket_total and rtt, or of bucket and rtt_seconds, either may have the counts
-            return namesPlainDelays(columns.name(candidates.get(1))) ? Optional.empty() : firstOfTwo;
+        List<Integer> possible = candidates.stream()
+                .filter(column -> !namesCounts(columns.name(column)))
+                .toList();
+        List<Integer> named = possible.stream()
+                .filter(column ->
+                        DelayColumnChooser.namesBins(columns.name(column)) || namesPlainDelays(columns.name(column)))
+                .toList();
+        if (!named.isEmpty()) {
+            return only(named, column -> true);
         }
-        return only(candidates, column -> DelayColumnChooser.namesDelays(columns.name(column)))
-                .or(() -> only(candidates, column -> !namesCumulative(columns.name(column))))
-                .or(() -> firstOfTwo);
+        return only(possible, column -> true).or(() -> firstOfTwo);
     }
 
-    /** True of rtt_ms, and false of counts that are named after their delay, such as rtt_seconds_bucket. */
+    /** True of rtt_ms. False of rtt_count, and of rtt_bucket, which may have bounds or counts. */
     static boolean namesPlainDelays(String name) {
-        return DelayColumnChooser.namesDelays(name)
-                && !namesCumulative(name)
-                && !COUNT_OF_DELAYS.matcher(LabelMatcher.words(name)).find();
+        return DelayColumnChooser.namesDelays(name) && !namesCounts(name) && !hasWord(name, "bucket");
+    }
+
+    private static boolean namesCounts(String name) {
+        return namesCumulative(name)
+                || hasWord(name, "count")
+                || (hasWord(name, "total") && !DelayColumnChooser.namesDelays(name));
+    }
+
+    private static boolean hasWord(String name, String word) {
+        return LabelMatcher.words(name).matches("(.* )?" + word + "s?( .*)?");
     }
 
     static boolean namesBounds(String name) {

@@ -73,6 +73,21 @@ class CumulativeHistogramTest {
         assertDistribution(SavedDelayFile.list(folder, text, options + ", cumulative"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"bucket,count", "upper_bound,hits", "threshold,latency_count", "rtt,bucket_total", "rtt_bucket,count"})
+    void named_bounds_and_counts_may_come_in_either_order(String bounds, String counts) {
+        assertDistribution(
+                SavedDelayFile.list(folder, bounds + ";" + counts + "¶2;700¶4;990¶8;1000", "ms, cumulative"));
+        assertDistribution(
+                SavedDelayFile.list(folder, counts + ";" + bounds + "¶700;2¶990;4¶1000;8", "ms, cumulative"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bound;rtt_ms_bucket", "rtt_bucket;requests"})
+    void the_bounds_come_first_if_no_name_tells(String header) {
+        assertDistribution(SavedDelayFile.list(folder, header + "¶2;700¶4;990¶8;1000", "ms, cumulative"));
+    }
+
     @Test
     void empty_buckets_are_never_drawn() {
         String options = "s, column le, weights count";
@@ -122,6 +137,7 @@ class CumulativeHistogramTest {
             bucket,n¶1,5¶4,5¶5,5¶7,5             :: ms, weights n
             rtt,n¶4,500¶5,500¶7,500              :: ms, weights n
             bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms
+            bucket,latency_total¶1,4¶2,5¶3,7     :: ms
             """)
     void files_that_only_resemble_one_are_read_without_a_remark(String text, String options) {
         DelayFile.Reading reading = SavedDelayFile.list(folder, text, options);
@@ -199,7 +215,7 @@ class CumulativeHistogramTest {
             le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
             bucket,n¶2,5000¶4,5000¶8,5000            :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
-            bucket_total,rtt¶700,2¶990,4¶1000,8      :: ms, cumulative   :: name its bounds with the option 'column NAME'
+            bucket,rtt_ms¶2,700¶4,990¶8,1000         :: ms, cumulative   :: name its bounds with the option 'column NAME'
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
             d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
