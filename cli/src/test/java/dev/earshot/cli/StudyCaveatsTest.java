@@ -56,6 +56,10 @@ class StudyCaveatsTest {
         assertThat(study.with("timeout=20ms,200ms,100s").run("--out", "all").out())
                 .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up;"
                         + " decides too few: 100s");
+        assertThat(folder.resolve("all/report.html"))
+                .content()
+                .contains("No setting is ranked, since timeout=20ms ended within the warm-up", "cannot tell, since")
+                .doesNotContain("<td>as good");
         assertThat(study.run("tune", "--over", "timeout=20ms..200ms").out())
                 .containsPattern("no winner: the runs of 20ms to .* ended within the warm-up")
                 .contains("confirmed=0");

@@ -73,6 +73,11 @@ final class Headline {
         } else if (rankings.isEmpty()) {
             return new Finding(
                     "No setting is ranked, since the values of " + x.word() + " measure different things", all);
+        } else if (verdicts.isEmpty() && !unmeasured().isEmpty()) {
+            return new Finding(
+                    "No setting is ranked, since " + ToldResults.enumeration(unmeasured(), MAX_NAMED)
+                            + " ended within the warm-up",
+                    all);
         } else if (verdicts.isEmpty()) {
             return new Finding("No setting is ranked, since none " + conditions(), all);
         } else if (verdicts.size() == 1) {
@@ -90,6 +95,14 @@ final class Headline {
         return new Finding(scope + ", " + compared.text(), compared.about());
     }
 
+    private List<String> unmeasured() {
+        return rankings.stream()
+                .flatMap(ranking -> ranking.unmeasured().stream())
+                .map(this::name)
+                .distinct()
+                .toList();
+    }
+
     /** What the settings that were left out failed to do. */
     private String conditions() {
         List<String> conditions = new ArrayList<>();
@@ -97,7 +110,7 @@ final class Headline {
             conditions.add("decided " + ComparisonWithBest.DECIDED_PERCENT + " % of the instances");
         }
         if (summary.settings().stream().anyMatch(it -> it.latencies().isEmpty())) {
-            conditions.add("outlasted the warm-up");
+            conditions.add("outlasted the warm-up" + (unmeasured().isEmpty() ? "" : " along with all rivals"));
         }
         if (summary.sum(Metric.BROKEN) > 0) {
             conditions.add("ran without violating a claim");
@@ -177,12 +190,14 @@ final class Headline {
         long unranked = summary.settings().stream()
                 .filter(it -> name(it).equals(name) && !verdicts.containsKey(it.setting()))
                 .count();
+        long open = rankings.size() - good.size() - worse - unranked;
         return new Finding(
                 name
                         + WITHIN
                         + where
                         + (worse == 0 ? "" : ", but worse for " + worse)
-                        + (unranked == 0 ? "" : ", and is not ranked for " + unranked),
+                        + (unranked == 0 ? "" : ", and is not ranked for " + unranked)
+                        + (open == 0 ? "" : ", while the runs cannot tell for " + open),
                 good);
     }
 

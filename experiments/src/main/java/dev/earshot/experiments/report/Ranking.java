@@ -53,20 +53,29 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return settings.stream().filter(it -> !violates(it)).toList();
     }
 
+    /** The settings that ended within the warm-up. They may be the fastest, so no other is ranked. */
+    List<SettingSummary> unmeasured() {
+        return safe().stream().filter(SettingSummary::finishesWithinWarmUp).toList();
+    }
+
+    private List<SettingSummary> compared() {
+        return unmeasured().isEmpty() ? safe() : List.of();
+    }
+
     /** The setting with the lowest estimate; empty if none decides, or if the runs tell it from no other. */
     Optional<SettingSummary> winner(LatencyStatistic by) {
-        Optional<SettingSummary> leader = ComparisonWithBest.of(safe(), LatencyStatistic.MEAN);
+        Optional<SettingSummary> leader = ComparisonWithBest.of(compared(), LatencyStatistic.MEAN);
         List<Verdict> ofOthers = ratios().entrySet().stream()
                 .filter(each -> !leader.map(SettingSummary::setting).equals(Optional.of(each.getKey())))
                 .map(each -> each.getValue().verdict(TOLERANCE))
                 .distinct()
                 .toList();
-        return ofOthers.equals(List.of(Verdict.CANNOT_TELL)) ? Optional.empty() : ComparisonWithBest.of(safe(), by);
+        return ofOthers.equals(List.of(Verdict.CANNOT_TELL)) ? Optional.empty() : ComparisonWithBest.of(compared(), by);
     }
 
     /** The ratio to the fastest of each setting that decides and violates no claim. */
     Map<Setting, CostRatio> ratios() {
-        return ComparisonWithBest.ratios(safe(), LatencyStatistic.MEAN, TOLERANCE);
+        return ComparisonWithBest.ratios(compared(), LatencyStatistic.MEAN, TOLERANCE);
     }
 
     /** What a ratio says, with the remedy if that is nothing. */
@@ -81,33 +90,32 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
      */
     public Optional<String> sentence() {
         Map<Setting, CostRatio> ratios = ratios();
-        if (ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
+        boolean isMeasured = unmeasured().isEmpty();
+        if (isMeasured && ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
             return Optional.empty();
         }
         String question = "lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": ";
-        List<String> unmeasured = safe().stream()
-                .filter(SettingSummary::finishesWithinWarmUp)
-                .map(this::valueOfX)
-                .toList();
-        Optional<SettingSummary> winner = unmeasured.isEmpty() ? winner(LatencyStatistic.MEAN) : Optional.empty();
+        Optional<SettingSummary> winner = winner(LatencyStatistic.MEAN);
         List<String> tied = new ArrayList<>();
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            if (winner.isEmpty() && (ratio != null || unmeasured.contains(valueOfX(other)))) {
+            boolean isCandidate = isMeasured ? ratio != null : other.decides() && !violates(other);
+            if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {
                 String answer = ratio != null ? words(ratio) : violates(other) ? VIOLATES : "decides too few";
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
         }
-        String best = winner.map(this::named).orElseGet(() -> whyNoWinner(tied, unmeasured));
+        String best = winner.map(this::named).orElseGet(() -> whyNoWinner(tied));
         StringBuilder text = new StringBuilder(question + best);
         byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
         return Optional.of(text.toString());
     }
 
-    private String whyNoWinner(List<String> tied, List<String> unmeasured) {
+    private String whyNoWinner(List<String> tied) {
+        List<String> unmeasured = unmeasured().stream().map(this::valueOfX).toList();
         if (!unmeasured.isEmpty()) {
             return "cannot tell, since " + x.word() + "=" + String.join(", ", unmeasured) + " ended within the warm-up";
         }

@@ -178,6 +178,10 @@ final class ReportPage {
         close();
         out.append("</div>\n");
         ranked.forEach(this::warnOfHelp);
+        ranked.stream()
+                .filter(ranking -> !ranking.unmeasured().isEmpty())
+                .flatMap(ranking -> ranking.sentence().stream())
+                .forEach(sentence -> paragraph(sentence, "warning"));
     }
 
     private void warnOfHelp(Ranking ranking) {

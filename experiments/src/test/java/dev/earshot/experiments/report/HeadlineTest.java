@@ -119,6 +119,6 @@ class HeadlineTest {
                 .endsWith(start + "delay=1ms and timeout=2s for delay=2ms, while the runs cannot tell for delay=3ms;"
                         + " the runtime helped 1 of the 2 leading settings.");
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 40 30 50~ 51~"))
-                .endsWith(start + "2 of the 4 values of delay, but worse for 1.");
+                .endsWith(start + "2 of the 4 values of delay, but worse for 1, while the runs cannot tell for 1.");
     }
 }
