@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Make a Maven or Gradle project in the folder DIR: an algorithm, its claims, a JUnit test that proves them,"
                     + " a workflow for GitHub, and a copy of Earshot, so that it builds where none is installed.",
-            "The folder must be empty, or not there yet."
+            "Without --add or --upgrade, the folder must be empty, or not there yet."
         })
 public final class NewCommand implements Command {
     @Parameters(paramLabel = "DIR", description = "The folder of the project.")
