@@ -25,28 +25,42 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
             Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
     private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");
 
-    /** By the options, else by the names of the columns, else by their order; empty if that leaves a choice. */
+    /**
+     * By the options, else by the names of the columns; empty if those leave a choice. Their order does not tell: both
+     * columns rise, and tools write either first.
+     */
     static Optional<BucketTable> of(ColumnLayout columns, DelayFileOptions options) {
         Optional<Integer> counts = options.weights().map(columns::find);
-        List<Integer> candidates = IntStream.range(0, columns.width())
-                .boxed()
+        List<Integer> candidates = numeric(columns).stream()
                 .filter(column -> !counts.equals(Optional.of(column)))
-                .filter(column ->
-                        columns.cells(column).stream().map(BucketTable::bare).anyMatch(CellNumberParser::isNumber))
                 .toList();
-        Optional<Integer> firstOfTwo =
-                candidates.stream().findFirst().filter(first -> counts.isEmpty() && candidates.size() == 2);
         return options.column()
                 .map(columns::find)
                 .or(() -> only(candidates, column -> namesBounds(columns.name(column))))
-                .or(() -> likelyBounds(columns, candidates, firstOfTwo))
+                .or(() -> likelyBounds(columns, candidates))
                 .flatMap(bounds -> counts.or(() -> only(candidates, column -> column != bounds))
                         .or(() -> only(candidates, column -> column != bounds && namesCumulative(columns.name(column))))
                         .map(column -> new BucketTable(columns, options, bounds, column)));
     }
 
-    private static Optional<Integer> likelyBounds(
-            ColumnLayout columns, List<Integer> candidates, Optional<Integer> firstOfTwo) {
+    /** Also takes the first of two columns for the bounds. That is enough to doubt a file, but not to read it. */
+    static Optional<BucketTable> guess(ColumnLayout columns, DelayFileOptions options) {
+        return of(columns, options)
+                .or(() -> Optional.of(numeric(columns))
+                        .filter(numeric ->
+                                numeric.size() == 2 && options.weights().isEmpty())
+                        .map(both -> new BucketTable(columns, options, both.get(0), both.get(1))));
+    }
+
+    private static List<Integer> numeric(ColumnLayout columns) {
+        return IntStream.range(0, columns.width())
+                .boxed()
+                .filter(column ->
+                        columns.cells(column).stream().map(BucketTable::bare).anyMatch(CellNumberParser::isNumber))
+                .toList();
+    }
+
+    private static Optional<Integer> likelyBounds(ColumnLayout columns, List<Integer> candidates) {
         List<Integer> possible = candidates.stream()
                 .filter(column -> !namesCounts(columns.name(column)))
                 .toList();
@@ -54,10 +68,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                 .filter(column ->
                         DelayColumnChooser.namesBins(columns.name(column)) || namesPlainDelays(columns.name(column)))
                 .toList();
-        if (!named.isEmpty()) {
-            return only(named, column -> true);
-        }
-        return only(possible, column -> true).or(() -> firstOfTwo);
+        return only(named.isEmpty() ? possible : named, column -> true);
     }
 
     /** True of rtt_ms. False of rtt_count, and of rtt_bucket, which may have bounds or counts. */

@@ -99,7 +99,7 @@ final class CumulativeDetector {
     /** Gives the ordinary reading of a table, unless the table looks cumulative. */
     static DelayFile.Reading checkTable(
             ColumnLayout columns, DelayFileOptions options, Supplier<DelayFile.Reading> ordinary) {
-        Optional<BucketTable> table = BucketTable.of(columns, options);
+        Optional<BucketTable> table = BucketTable.guess(columns, options);
         Optional<Integer> ranks = PercentileTableReader.ranks(columns);
         boolean unweighted = options.weights().isEmpty();
         if (unweighted && ranks.isPresent()) {

@@ -83,9 +83,17 @@ class CumulativeHistogramTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bound;rtt_ms_bucket", "rtt_bucket;requests"})
-    void the_bounds_come_first_if_no_name_tells(String header) {
-        assertDistribution(SavedDelayFile.list(folder, header + "¶2;700¶4;990¶8;1000", "ms, cumulative"));
+    @CsvSource(delimiterString = " :: ", textBlock = """
+            bound;rtt_ms_bucket¶2;700¶4;990¶8;1000     :: bound
+            latency_bucket;requests¶2;700¶4;990¶8;1000 :: latency_bucket
+            requests;latency_bucket¶700;2¶990;4¶1000;8 :: latency_bucket
+            2 700¶4 990¶8 1000                         :: 1
+            700 2¶990 4¶1000 8                         :: 2
+            """)
+    void the_bounds_are_asked_for_if_no_name_tells(String text, String bounds) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, "ms, cumulative"))
+                .hasMessageContaining("name its bounds with the option 'column NAME'");
+        assertDistribution(SavedDelayFile.list(folder, text, "ms, cumulative, column " + bounds));
     }
 
     @Test
