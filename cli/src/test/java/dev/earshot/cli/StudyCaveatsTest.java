@@ -72,6 +72,17 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_headline_leaves_out_a_setting_whose_rival_ends_within_the_warm_up() {
+        lastVoting()
+                .with("crash=p0", "warm-up=2s", "repetitions=8", "timeout=20ms,200ms", "instances=20,200", "x=timeout")
+                .run("--out", "e");
+
+        assertThat(folder.resolve("e/report.html"))
+                .content()
+                .contains("Among the 2 of 4 settings that outlasted the warm-up along with all rivals");
+    }
+
+    @Test
     void a_synchronous_algorithm_is_refused_with_the_key_that_allows_it_and_leaves_no_folder() {
         Ran ran = lastVoting().with("protocol=FloodMin").run("--out", "e");
 
