@@ -12,7 +12,6 @@ import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.SentMessageArchive;
 import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.runtime.progress.TimeoutFloor;
-import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -62,6 +61,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final AfterDecision afterwards;
     final Timing timing;
     private final RoundOrder order;
+    private final CoordinatorLookup coordinators;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
 
@@ -128,10 +128,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean announce;
     /** Whether anybody was suspected when the machine last looked. It spares each message that question. */
     private boolean suspects;
-    /** The coordinator that {@code enough} named last, and the round after its phase. */
-    private int coordinator;
-
-    private int coordinatesUntil;
 
     Rounds(ProcessContext<P> context, Effects effects, ProcessHost<P> host) {
         this.context = context;
@@ -152,6 +148,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.afterwards = new AfterDecision(
                 host.roundsPerPhase(), context.policy.linger(), context.regime.has(RuntimeRule.QUIET));
         this.timing = new Timing(context.timeouts, order);
+        this.coordinators = new CoordinatorLookup(context, host, order);
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -174,7 +171,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         expired = false;
         timing.clear();
         announce = false;
-        coordinatesUntil = 0;
+        coordinators.clear();
         pacing = null;
         pace = null;
         swift = null;
@@ -938,30 +935,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return index != TimeoutFloor.NOBODY && suspected.contains(index);
     }
 
-    /** The one that the process declares, else one that {@code enough} asks for in this phase, else nobody. */
     private int coordinator() {
-        if (host.process() instanceof CoordinatedProcess<?, ?> coordinated) {
-            return declaredBy(coordinated);
-        }
-        context.named = -1;
         running = ENOUGH;
-        host.enough(inbox.mailbox());
+        int index = coordinators.find(current, inbox);
         running = NONE;
-        if (context.named >= 0) {
-            coordinator = context.named;
-            coordinatesUntil = kind < order.opening() ? current + 1 : current - kind + order.size();
-        }
-        return current < coordinatesUntil ? coordinator : TimeoutFloor.NOBODY;
-    }
-
-    private int declaredBy(CoordinatedProcess<?, ?> process) {
-        try {
-            int index = process.coord().index();
-            return index < context.n ? index : TimeoutFloor.NOBODY;
-        } catch (RuntimeException undefined) {
-            // a proof covers only the algorithm's own calls, and an elected coordinator may not exist yet
-            return TimeoutFloor.NOBODY;
-        }
+        return index;
     }
 
     private void close(Cause cause) {
