@@ -71,6 +71,14 @@ class AwaitedCoordinatorTest {
         }
     }
 
+    /** The same, with a failed assertion. */
+    public static final class Asserting extends Announcement {
+        @Override
+        public Pid coord() {
+            throw new AssertionError("no leader yet");
+        }
+    }
+
     /** The seconds of load that lack a result at some live process. */
     private static double backlog(Supplier<Announcement> algorithm, String distant, String... lines) {
         String delay = "delay: 5ms + " + distant + " -> all 600ms";
@@ -94,6 +102,8 @@ class AwaitedCoordinatorTest {
     @Test
     void a_coordinator_that_is_not_defined_yet_fails_no_process() {
         assertThat(backlog(Unelected::new, "p0", "crash: p2@3s", "suspect-after: 2s"))
+                .isLessThan(0.3);
+        assertThat(backlog(Asserting::new, "p0", "crash: p2@3s", "suspect-after: 2s"))
                 .isLessThan(0.3);
     }
 }

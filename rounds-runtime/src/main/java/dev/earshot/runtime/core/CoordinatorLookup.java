@@ -51,7 +51,7 @@ final class CoordinatorLookup {
         try {
             int index = process.coord().index();
             return index < context.n ? index : TimeoutFloor.NOBODY;
-        } catch (RuntimeException undefined) {
+        } catch (RuntimeException | AssertionError undefined) {
             // a proof covers only the algorithm's own calls, and an elected coordinator may not exist yet
             return TimeoutFloor.NOBODY;
         }
