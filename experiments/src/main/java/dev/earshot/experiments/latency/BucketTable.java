@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, int counts) {
     private static final Pattern BOUND_NAME =
-            Pattern.compile("(.* )?(le|leq|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
+            Pattern.compile("(le|leq|less (than )?or equal)( (in )?\\p{L}?s| \\p{L}*seconds)?");
+    private static final Pattern BOUND_SUFFIX = Pattern.compile("(.* )?" + BOUND_NAME.pattern());
     private static final Pattern COUNT_NAME =
             Pattern.compile("\\b([ck]um|cumsum|(a|ac)?[ck]umul\\p{L}*|e?cdf|running (total|sum|count))\\b");
     private static final Pattern RELATION = Pattern.compile("^(<=?|≤)\\s*");
@@ -60,33 +61,50 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                 .toList();
     }
 
+    /** The only column that is named as bins or delays, else the only one that is not named as counts. */
     private static Optional<Integer> likelyBounds(ColumnLayout columns, List<Integer> candidates) {
-        List<Integer> possible = candidates.stream()
-                .filter(column -> !namesCounts(columns.name(column)))
-                .toList();
-        List<Integer> named = possible.stream()
+        if (hasQuantitiesInText(columns)) {
+            return Optional.empty();
+        }
+        List<Integer> named = candidates.stream()
+                .filter(column -> !mayNameCounts(columns.name(column)))
                 .filter(column ->
                         DelayColumnChooser.namesBins(columns.name(column)) || namesPlainDelays(columns.name(column)))
                 .toList();
-        return only(named.isEmpty() ? possible : named, column -> true);
+        return only(named.isEmpty() ? candidates : named, column -> !namesCounts(columns.name(column)));
+    }
+
+    /** Cells such as 20-40ms may be the bounds, and a column of numbers only the buckets' index. */
+    private static boolean hasQuantitiesInText(ColumnLayout columns) {
+        List<Integer> numeric = numeric(columns);
+        return IntStream.range(0, columns.width())
+                .filter(column -> !numeric.contains(column))
+                .anyMatch(new DelayColumnChooser(columns)::holdsQuantities);
     }
 
     /** True of rtt_ms. False of rtt_count, and of rtt_bucket, which may have bounds or counts. */
     static boolean namesPlainDelays(String name) {
-        return DelayColumnChooser.namesDelays(name) && !namesCounts(name) && !hasWord(name, "bucket");
+        return DelayColumnChooser.namesDelays(name) && !mayNameCounts(name) && !hasWord(name, "bucket");
     }
 
     private static boolean namesCounts(String name) {
-        return namesCumulative(name)
-                || hasWord(name, "count")
-                || (hasWord(name, "total") && !DelayColumnChooser.namesDelays(name));
+        return namesCumulative(name) || hasWord(name, "count");
+    }
+
+    private static boolean mayNameCounts(String name) {
+        return namesCounts(name) || (hasWord(name, "total") && !DelayColumnChooser.namesDelays(name));
     }
 
     private static boolean hasWord(String name, String word) {
         return LabelMatcher.words(name).matches("(.* )?" + word + "s?( .*)?");
     }
 
-    static boolean namesBounds(String name) {
+    /** True of le, and also of rtt_le and requests_le: the table is cumulative, but this column may have its counts. */
+    static boolean mentionsBounds(String name) {
+        return BOUND_SUFFIX.matcher(LabelMatcher.words(name)).matches();
+    }
+
+    private static boolean namesBounds(String name) {
         return BOUND_NAME.matcher(LabelMatcher.words(name)).matches();
     }
 

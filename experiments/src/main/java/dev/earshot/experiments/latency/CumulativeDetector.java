@@ -131,7 +131,7 @@ final class CumulativeDetector {
 
     private static boolean risesAlongNamedBounds(ColumnLayout columns, DelayFileOptions options) {
         return IntStream.range(0, columns.width())
-                .filter(bounds -> BucketTable.namesBounds(columns.name(bounds))
+                .filter(bounds -> BucketTable.mentionsBounds(columns.name(bounds))
                         || (options.column().isEmpty() && areBinsWithoutDelays(columns, bounds)))
                 .anyMatch(bounds -> IntStream.range(0, columns.width())
                         .filter(counts -> counts != bounds)
@@ -218,7 +218,7 @@ final class CumulativeDetector {
     }
 
     private boolean isNamedCumulative() {
-        return BucketTable.namesBounds(table.columns().name(table.bounds()))
+        return BucketTable.mentionsBounds(table.columns().name(table.bounds()))
                 || BucketTable.namesCumulative(name + " " + table.columns().title());
     }
 

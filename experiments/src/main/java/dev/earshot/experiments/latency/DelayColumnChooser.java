@@ -120,7 +120,7 @@ final class DelayColumnChooser {
                         .noneMatch(this::holdsQuantities);
     }
 
-    private boolean holdsQuantities(int column) {
+    boolean holdsQuantities(int column) {
         List<String> found = columns.cells(column).stream()
                 .map(cell -> STAMP.matcher(cell).replaceAll("T"))
                 .filter(QUANTITY.asPredicate())

@@ -74,7 +74,16 @@ class CumulativeHistogramTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"bucket,count", "upper_bound,hits", "threshold,latency_count", "rtt,bucket_total", "rtt_bucket,count"})
+    @CsvSource({
+        "bucket,count",
+        "upper_bound,hits",
+        "threshold,latency_count",
+        "rtt,bucket_total",
+        "rtt_bucket,count",
+        "latency_ms,count_le",
+        "duration_ms,requests_le",
+        "rtt_le,n"
+    })
     void named_bounds_and_counts_may_come_in_either_order(String bounds, String counts) {
         assertDistribution(
                 SavedDelayFile.list(folder, bounds + ";" + counts + "¶2;700¶4;990¶8;1000", "ms, cumulative"));
@@ -87,6 +96,8 @@ class CumulativeHistogramTest {
             bound;rtt_ms_bucket¶2;700¶4;990¶8;1000     :: bound
             latency_bucket;requests¶2;700¶4;990¶8;1000 :: latency_bucket
             requests;latency_bucket¶700;2¶990;4¶1000;8 :: latency_bucket
+            threshold;requests_le¶2;700¶4;990¶8;1000   :: threshold
+            total_time;value¶2;700¶4;990¶8;1000        :: total_time
             2 700¶4 990¶8 1000                         :: 1
             700 2¶990 4¶1000 8                         :: 2
             """)
@@ -224,6 +235,7 @@ class CumulativeHistogramTest {
             bucket,n¶2,5000¶4,5000¶8,5000            :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             bucket,rtt_ms¶2,700¶4,990¶8,1000         :: ms, cumulative   :: name its bounds with the option 'column NAME'
+            bin,range,count¶1,0-20ms,7¶2,20-40ms,9   :: ms, cumulative   :: name its bounds with the option 'column NAME'
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
             d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
