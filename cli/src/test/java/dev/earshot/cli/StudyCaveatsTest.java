@@ -72,6 +72,22 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_setting_is_not_judged_by_the_slow_runs_that_alone_outlast_the_warm_up() {
+        Study study = lastVoting()
+                .with("change-at=uniform(0ms, 1s)", "later-delay=20ms", "timeout=200ms")
+                .with("instances=50", "warm-up=400ms", "repetitions=40");
+
+        assertThat(study.with("delay=1ms,5ms").run("--out", "both").out())
+                .contains("cannot tell, since delay=1ms ended within the warm-up");
+
+        study.with("delay=1ms").run("--out", "fast");
+        study.run("--out", "slow");
+        assertThat(compared("fast", "slow", "delay"))
+                .contains("ended within their warm-up")
+                .doesNotContain("better", "time per decision");
+    }
+
+    @Test
     void a_headline_leaves_out_a_setting_whose_rival_ends_within_the_warm_up() {
         lastVoting()
                 .with("crash=p0", "warm-up=2s", "repetitions=8", "timeout=20ms,200ms", "instances=20,200", "x=timeout")

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param setting the setting
  * @param runs its runs, in the order of repetitions
- * @param latencies of all their instances after the warm-up; empty if there are none, or histograms are lacking
+ * @param latencies of all their instances after the warm-up; see {@link PooledRuns#pool()} for when it is empty
  * @param throughput all their decisions over all their time, per second
  * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
  */
@@ -49,12 +49,12 @@ public record SettingSummary(
         return 100 * sum(Metric.DECIDED) >= ComparisonWithBest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
     }
 
-    /** Whether its runs were done with their instances before the warm-up was over. It may then be the fastest. */
+    /** Whether one of its runs was done with its instances before the warm-up was over. It may then be the fastest. */
     public boolean finishesWithinWarmUp() {
         return latencies.isEmpty()
                 && !lacksHistograms
                 && setting.parameters().design().duration() == 0
-                && sum(Metric.CUT_OFF) == 0
+                && !runs.stream().allMatch(run -> run.measured().get(Metric.CUT_OFF) > 0)
                 && decides();
     }
 

@@ -242,7 +242,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         }
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
             notes.add(
-                    "where latencies are missing, the run ended within its warm-up; shorten that, or raise instances or limit");
+                    "where latencies are missing, a run ended within its warm-up; shorten that, or raise instances or limit");
         }
         experiment.until().ifPresent(rule -> {
             long open = settings.stream()

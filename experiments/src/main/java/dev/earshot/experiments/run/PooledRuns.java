@@ -22,6 +22,7 @@ public final class PooledRuns {
     private final RatioEstimator throughput = new RatioEstimator();
     private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
+    private boolean anyFinishedWithinWarmUp;
     private boolean mayStall;
     private int timedOut;
     /** What an event that no run had could cost an instance, and a run; each is summed over the runs. */
@@ -73,6 +74,9 @@ public final class PooledRuns {
             LatencyHistogram latencies = measured.histogram().get();
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
             throughput.add(run.seed(), (double) latencies.decided(), measured.get(Metric.MEASURED) / 1e9);
+            anyFinishedWithinWarmUp |= latencies.count() == 0
+                    && measured.get(Metric.MEASURED) <= 0
+                    && measured.get(Metric.DECIDED) == (double) instances;
             return;
         }
         double decided = measured.get(Metric.DECIDED);
@@ -109,9 +113,12 @@ public final class PooledRuns {
         return lacksHistograms;
     }
 
-    /** The latencies; empty if histograms are lacking, or the warm-up took all instances. */
+    /**
+     * The latencies; empty if histograms are lacking, or the warm-up took all instances. They are also empty if any run
+     * finished within the warm-up, since the remaining runs are then the slow ones.
+     */
     public Optional<PooledLatencies> pool() {
-        return pool(Rows.LAYOUT);
+        return anyFinishedWithinWarmUp ? Optional.empty() : pool(Rows.LAYOUT);
     }
 
     /**
@@ -142,8 +149,8 @@ public final class PooledRuns {
         return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
     }
 
-    /** All decisions over all the time, per second. */
+    /** All decisions over all the time, per second; of no runs if one finished within the warm-up. */
     public RatioEstimator throughput() {
-        return throughput;
+        return anyFinishedWithinWarmUp ? new RatioEstimator() : throughput;
     }
 }
