@@ -131,7 +131,7 @@ inductive=(leader-based/inductive/Synod registers/inductive/AbdRegister logs/ind
 step='this step breaks it'
 closed=': none of '
 mkfifo "$work/progress"
-prepare 200
+prepare 600
 "$baseline" list >/dev/null
 unit=$(for _ in 1 2 3; do
   timed "$baseline" verify LastVoting --no-cache --out "$work/out"
