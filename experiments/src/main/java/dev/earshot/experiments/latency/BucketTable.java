@@ -61,7 +61,10 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                 .toList();
     }
 
-    /** The only column that is named as bins or delays, else the only one that is not named as counts. */
+    /**
+     * The only column that is named as bins or delays, else the only one that is not named as counts. It is empty if
+     * another column, such as label_le, may have the bounds.
+     */
     private static Optional<Integer> likelyBounds(ColumnLayout columns, List<Integer> candidates) {
         if (hasQuantitiesInText(columns)) {
             return Optional.empty();
@@ -71,7 +74,11 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                 .filter(column ->
                         DelayColumnChooser.namesBins(columns.name(column)) || namesPlainDelays(columns.name(column)))
                 .toList();
-        return only(named.isEmpty() ? candidates : named, column -> !namesCounts(columns.name(column)));
+        return only(named.isEmpty() ? candidates : named, column -> !namesCounts(columns.name(column)))
+                .filter(bounds -> candidates.stream()
+                        .filter(other -> !other.equals(bounds))
+                        .map(columns::name)
+                        .noneMatch(other -> mentionsBounds(other) && !namesCounts(other)));
     }
 
     /** Cells such as 20-40ms may be the bounds, and a column of numbers only the buckets' index. */

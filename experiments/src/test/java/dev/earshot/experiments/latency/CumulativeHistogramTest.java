@@ -81,7 +81,6 @@ class CumulativeHistogramTest {
         "rtt,bucket_total",
         "rtt_bucket,count",
         "latency_ms,count_le",
-        "duration_ms,requests_le",
         "rtt_le,n"
     })
     void named_bounds_and_counts_may_come_in_either_order(String bounds, String counts) {
@@ -97,6 +96,8 @@ class CumulativeHistogramTest {
             latency_bucket;requests¶2;700¶4;990¶8;1000 :: latency_bucket
             requests;latency_bucket¶700;2¶990;4¶1000;8 :: latency_bucket
             threshold;requests_le¶2;700¶4;990¶8;1000   :: threshold
+            duration_ms;requests_le¶2;700¶4;990¶8;1000 :: duration_ms
+            label_le;rtt_ms¶2;700¶4;990¶8;1000         :: label_le
             total_time;value¶2;700¶4;990¶8;1000        :: total_time
             2 700¶4 990¶8 1000                         :: 1
             700 2¶990 4¶1000 8                         :: 2
