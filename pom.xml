@@ -36,6 +36,7 @@
     <module>experiments</module>
     <module>replicated-log</module>
     <module>cli</module>
+    <module>runtime-tests</module>
     <module>maven/plugin</module>
     <module>benchmarks</module>
     <module>maven/lint</module>

@@ -20,9 +20,24 @@
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- the faulty variants and the golden proofs, for runtime-tests -->
+            <goals><goal>test-jar</goal></goals>
+            <!-- Maven resolves this jar for other modules even with maven.test.skip, so it is made then too, if empty -->
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

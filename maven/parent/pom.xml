@@ -95,6 +95,7 @@
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -36,10 +36,19 @@ public final class Golden {
 
     /** The lines of the file. */
     public static List<String> lines(String name) {
+        return lines(FOLDER.resolve(name));
+    }
+
+    /** The lines of an algorithm's golden proof, for the tests of any module. */
+    public static List<String> proofOf(Entry entry) {
+        return lines(Path.of("../protocols").resolve(FOLDER).resolve("proofs/" + entry.name() + ".txt"));
+    }
+
+    private static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(FOLDER.resolve(name));
+            return Files.readAllLines(file);
         } catch (IOException e) {
-            throw new UncheckedIOException("golden file " + FOLDER.resolve(name), e);
+            throw new UncheckedIOException("golden file " + file, e);
         }
     }
 

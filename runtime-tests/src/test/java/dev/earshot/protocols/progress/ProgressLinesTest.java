@@ -130,7 +130,7 @@ class ProgressLinesTest {
 
     /** The proofs of the catalogue keep these files equal to what the verifier says. */
     private static List<ProgressLine> linesOf(Entry entry) {
-        return Golden.lines("proofs/" + entry.name() + ".txt").stream()
+        return Golden.proofOf(entry).stream()
                 .filter(it -> it.startsWith(PREFIX + "the good rounds"))
                 .map(it -> ProgressLine.of(it.substring(PREFIX.length())))
                 .toList();

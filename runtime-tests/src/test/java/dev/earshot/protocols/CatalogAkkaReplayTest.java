@@ -48,7 +48,7 @@ class CatalogAkkaReplayTest {
         for (int seed = 0; seed < seeds; seed++) {
             Schedule schedule = random(protocol, n, new Random(31L * n + seed));
 
-            Checks.runsOnAkka(protocol, schedule, name + ", n = " + n + ", seed " + seed);
+            AkkaReplays.runsOnAkka(protocol, schedule, name + ", n = " + n + ", seed " + seed);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.earshot.protocols.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.protocols.Checks;
+import dev.earshot.protocols.AkkaReplays;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
@@ -109,7 +109,7 @@ class BrokenAkkaReplayTest {
                 .extracting(it -> it.counterexamples().get(0).trace())
                 .satisfies(trace -> {
                     assertThat(trace.violation()).isPresent();
-                    Checks.runsOnAkka(protocol, trace.schedule(), name + ", n = " + n);
+                    AkkaReplays.runsOnAkka(protocol, trace.schedule(), name + ", n = " + n);
                 });
     }
 
