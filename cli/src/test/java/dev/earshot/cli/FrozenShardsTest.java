@@ -92,7 +92,7 @@ class FrozenShardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
     void those_of_a_simulation_under_loss_merge_to_the_result_that_their_release_gave(String release)
             throws IOException {
         Path frozen = RELEASE.resolveSibling(release + "/shards/simulate");

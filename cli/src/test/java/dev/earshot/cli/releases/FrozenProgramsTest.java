@@ -149,6 +149,12 @@ class FrozenProgramsTest {
         assertBothReturnWhatTheyDid(FrozenRelease.EIGHTH, "Covering");
     }
 
+    @Tag("medium")
+    @Test
+    void a_program_that_scripts_runs_and_single_rounds_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(FrozenRelease.NINTH, "Scripting");
+    }
+
     /** Both the frozen class files and the sources, compiled again. */
     private static void assertBothReturnWhatTheyDid(FrozenRelease release, String name) throws Exception {
         for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {

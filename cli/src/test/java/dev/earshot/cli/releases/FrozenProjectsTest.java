@@ -34,7 +34,9 @@ class FrozenProjectsTest {
         "SEVENTH, 0.6.0, project-pom.xml",
         "SEVENTH, 0.6.0, project-akka-pom.xml",
         "EIGHTH, 0.7.0, project-pom.xml",
-        "EIGHTH, 0.7.0, project-akka-pom.xml"
+        "EIGHTH, 0.7.0, project-akka-pom.xml",
+        "NINTH, 0.8.0, project-pom.xml",
+        "NINTH, 0.8.0, project-akka-pom.xml"
     })
     void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(
             FrozenRelease release, String version, String name) throws IOException {
@@ -59,7 +61,8 @@ class FrozenProjectsTest {
         "SEVENTH, projects/voting, TwoThirdsVoteTest",
         "SEVENTH, projects/seats, MyLastVotingTest",
         "EIGHTH, projects/voting, TwoThirdsVoteTest",
-        "EIGHTH, projects/seats, MyLastVotingTest"
+        "EIGHTH, projects/seats, MyLastVotingTest",
+        "NINTH, projects/seats, MyLastVotingTest"
     })
     void the_test_of_a_generated_project_passes(FrozenRelease release, String sources, String name) throws Throwable {
         try (URLClassLoader loader = FrozenRelease.loader(release.compile(sources))) {
@@ -82,6 +85,17 @@ class FrozenProjectsTest {
     @ParameterizedTest
     @CsvSource({"SEVENTH, 3", "EIGHTH, 5"})
     void the_generated_akka_application_passes_its_tests(FrozenRelease release, int tests) throws Exception {
+        assertApplicationPasses(release, tests);
+    }
+
+    /** The application of 0.8.0 is that of 0.7.0 with one more test, in which a node reaches no other. */
+    @Tag("heavy")
+    @Test
+    void the_generated_akka_application_passes_its_test_of_a_lone_node() throws Exception {
+        assertApplicationPasses(FrozenRelease.NINTH, 6);
+    }
+
+    private void assertApplicationPasses(FrozenRelease release, int tests) throws Exception {
         Path classes = release.compile("projects/seats");
         release.copy("projects/seats/application.conf", classes);
         ClassLoader before = Thread.currentThread().getContextClassLoader();

@@ -28,7 +28,8 @@ enum FrozenRelease {
     FIFTH("0.4.0"),
     SIXTH("0.5.0"),
     SEVENTH("0.6.0"),
-    EIGHTH("0.7.0");
+    EIGHTH("0.7.0"),
+    NINTH("0.8.0");
 
     private static final Map<FrozenRelease, Path> COMPILED = new ConcurrentHashMap<>();
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -47,7 +48,8 @@ class FrozenResultsTest {
             FrozenRelease.THIRD,
             FrozenRelease.SIXTH,
             FrozenRelease.SEVENTH,
-            FrozenRelease.EIGHTH);
+            FrozenRelease.EIGHTH,
+            FrozenRelease.NINTH);
 
     @TempDir
     Path folder;
@@ -181,12 +183,13 @@ class FrozenResultsTest {
 
     @Tag("medium")
     @Test
-    void a_report_has_all_that_the_reports_and_schemas_of_the_releases_have() throws IOException {
+    void a_report_and_its_attempts_have_all_that_the_files_and_schemas_of_the_releases_have() throws IOException {
         JsonNode report = JSON.readTree(CommandResult.in(
                         folder,
                         "verify",
                         "tutorial.MajorityVote",
                         "--quick",
+                        "--attempts=attempts.tsv",
                         "--cases",
                         20,
                         "--format",
@@ -203,6 +206,28 @@ class FrozenResultsTest {
             assertThat(problems(opened(release.file("report.schema.json")), report))
                     .isEmpty();
         }
+        assertHasColumnsAndTotal(folder.resolve("attempts.tsv"), FrozenRelease.NINTH.file("attempts.tsv"));
+    }
+
+    /** Any release may try other strategies and searches, with other efforts, so their lines are not compared. */
+    private static void assertHasColumnsAndTotal(Path attempts, Path released) throws IOException {
+        Map<String, String> expected = lastRow(released);
+        expected.remove("effort");
+
+        assertThat(lastRow(attempts)).containsAllEntriesOf(expected);
+        assertThat(lastRow(attempts).get("effort")).containsOnlyDigits();
+    }
+
+    /** The cells in the last line of a tab-separated file, by the names in its header. */
+    private static Map<String, String> lastRow(Path file) throws IOException {
+        List<String> lines = Files.readAllLines(file);
+        String[] names = lines.get(0).split("\t", -1);
+        String[] cells = lines.get(lines.size() - 1).split("\t", -1);
+        Map<String, String> row = new TreeMap<>();
+        for (int column = 0; column < names.length; column++) {
+            row.put(names[column], cells[column]);
+        }
+        return row;
     }
 
     @Tag("slow")
@@ -338,7 +363,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SIXTH, lossy", "SEVENTH, overload", "EIGHTH, outage"})
+    @CsvSource({"SIXTH, lossy", "SEVENTH, overload", "EIGHTH, outage", "NINTH, outage", "NINTH, warm-up"})
     void a_stored_summary_fits_the_schema(FrozenRelease release, String study) throws IOException {
         JsonNode schema =
                 JSON.readTree(Path.of("../docs/formats/experiment.schema.json").toFile());

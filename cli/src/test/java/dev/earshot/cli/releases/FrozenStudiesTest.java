@@ -39,6 +39,13 @@ class FrozenStudiesTest {
                 release.file("classes.jar"));
     }
 
+    /** A study names its delay files relative to the current folder. */
+    private void copyDelayFiles(FrozenRelease release, String study) throws IOException {
+        if (Files.isDirectory(frozen(release, study, "delays"))) {
+            release.copy("studies/" + study + "/delays", folder);
+        }
+    }
+
     /** A later release may add columns at the end. */
     private void assertHasRuns(Path released) throws IOException {
         List<String> expected = Files.readAllLines(released);
@@ -67,7 +74,9 @@ class FrozenStudiesTest {
                                         "own",
                                         "catalogue")
                                 .map(study -> Arguments.of(FrozenRelease.SEVENTH, study, 0)),
-                        Stream.of("outage", "told").map(study -> Arguments.of(FrozenRelease.EIGHTH, study, 0)))
+                        Stream.of("outage", "told").map(study -> Arguments.of(FrozenRelease.EIGHTH, study, 0)),
+                        Stream.of("outage", "saturated", "warm-up", "measured")
+                                .map(study -> Arguments.of(FrozenRelease.NINTH, study, 0)))
                 .flatMap(studies -> studies);
     }
 
@@ -87,6 +96,7 @@ class FrozenStudiesTest {
 
     private void assertFolderIsExtended(FrozenRelease release, String study, int exit) throws IOException {
         release.copy("studies/" + study + "/begun", folder);
+        copyDelayFiles(release, study);
 
         CommandResult extended = extend(release, study);
 
@@ -99,6 +109,8 @@ class FrozenStudiesTest {
     @MethodSource("studies")
     void shards_merge_to_a_folder_that_is_extended_likewise(FrozenRelease release, String study, int exit)
             throws IOException {
+        copyDelayFiles(release, study);
+
         CommandResult merged = CommandResult.in(
                 folder,
                 "merge",
