@@ -3,9 +3,6 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ConstantPool;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -51,8 +48,6 @@ public final class CodeIdentity {
                     : source.getLocation().toString();
         }
     };
-
-    private final SortedMap<String, byte[]> files = new TreeMap<>();
 
     private CodeIdentity() {}
 
@@ -115,13 +110,17 @@ public final class CodeIdentity {
                 || !isOfJdk(other) && (place.equals(PLACES.get(type)) || other.isAssignableFrom(type));
     }
 
-    private static Read computed(Class<?> type, Predicate<Class<?>> belongs) {
-        CodeIdentity identity = new CodeIdentity();
+    /** Those of {@link #classes} that the class reaches without going through a library. It reads no library. */
+    static List<Class<?>> classesBeforeLibraries(Class<?> type) {
+        return reachable(type, other -> isAuthors(other) && isBeside(type, other));
+    }
+
+    private static List<Class<?>> reachable(Class<?> type, Predicate<Class<?>> belongs) {
         List<Class<?>> classes = new ArrayList<>(List.of(type));
         Deque<Class<?>> open = new ArrayDeque<>(Set.of(type));
         Set<String> seen = new HashSet<>();
         while (!open.isEmpty()) {
-            for (String name : identity.named(open.remove())) {
+            for (String name : LoadedClassFile.of(open.remove()).used) {
                 Class<?> other = seen.add(name) ? loaded(name, type.getClassLoader()) : null;
                 if (other != null && belongs.test(other)) {
                     open.add(other);
@@ -129,8 +128,15 @@ public final class CodeIdentity {
                 }
             }
         }
+        return classes;
+    }
+
+    private static Read computed(Class<?> type, Predicate<Class<?>> belongs) {
+        List<Class<?>> classes = reachable(type, belongs);
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        classes.forEach(each -> files.put(each.getName(), LoadedClassFile.of(each).bytes));
         MessageDigest digest = sha256();
-        identity.files.forEach((name, bytes) -> {
+        files.forEach((name, bytes) -> {
             digest.update((name + " " + bytes.length + "\n").getBytes(StandardCharsets.UTF_8));
             digest.update(bytes);
         });
@@ -170,19 +176,6 @@ public final class CodeIdentity {
             return name.isEmpty() || name.startsWith("[") ? null : Class.forName(name.replace('/', '.'), false, loader);
         } catch (ClassNotFoundException | LinkageError e) {
             return null;
-        }
-    }
-
-    /** The classes that the class file names; the file is kept. */
-    private Set<String> named(Class<?> type) {
-        String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-        try (InputStream stream = type.getResourceAsStream(resource)) {
-            byte[] bytes = stream == null ? new byte[0] : stream.readAllBytes();
-            files.put(type.getName(), bytes);
-            return bytes.length == 0 ? Set.of() : ConstantPool.of(bytes).used();
-        } catch (IOException e) {
-            files.put(type.getName(), new byte[0]);
-            return Set.of();
         }
     }
 }

@@ -23,7 +23,7 @@ public final class PrintedLines {
         @Override
         protected Boolean computeValue(Class<?> process) {
             return !ClassOrigin.isOfCatalogue(process)
-                    && CodeIdentity.classes(process).stream()
+                    && CodeIdentity.classesBeforeLibraries(process).stream()
                             .anyMatch(type -> !ClassCopies.isOfModel(type.getName()) && ProtocolOutput.mayPrint(type));
         }
     };
@@ -47,7 +47,7 @@ public final class PrintedLines {
     /** Keeps the prints of this class of processes out of searches, if it has any. */
     public static void silenceSearches(Class<?> process) {
         if (MAY_PRINT.get(process)) {
-            ProtocolOutput.install(CodeIdentity.classes(process));
+            ProtocolOutput.install(CodeIdentity.classesBeforeLibraries(process));
         }
     }
 
