@@ -1,14 +1,15 @@
 package dev.earshot.runtime.identity;
 
+import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What an algorithm does in a fixed set of {@linkplain BehaviourRun runs}: a hash of all initial states, and one of each
@@ -21,6 +22,9 @@ final class BehaviourHash {
     /** For code that hangs or is very slow. Giving up never makes two identities differ, so a clock does no harm. */
     static final int PATIENCE_SECONDS = 20;
 
+    /** How long one run may take if it may be waiting for a class that the caller initialises. */
+    static final int BLOCKED_SECONDS = 2;
+
     /** The hashes: one of the initial states, and one of each round, where the last covers all later rounds. */
     static final int HASHES = 24;
 
@@ -30,6 +34,7 @@ final class BehaviourHash {
 
     private final Protocol<?> protocol;
     private final BehaviourRun.Types types;
+    private final WaitingCaller caller;
     private final int n;
     private final int runs;
     private final ValueHasher hasher = new ValueHasher();
@@ -37,8 +42,9 @@ final class BehaviourHash {
     private boolean started;
     private boolean failedAssertion;
 
-    private BehaviourHash(Protocol<?> protocol, int n, Class<?> values) {
+    private BehaviourHash(Protocol<?> protocol, int n, Class<?> values, WaitingCaller caller) {
         this.protocol = protocol;
+        this.caller = caller;
         this.types = BehaviourRun.Types.of(protocol, values);
         this.n = n;
         this.runs = Math.max(16, 192 / Math.max(3, n));
@@ -47,9 +53,10 @@ final class BehaviourHash {
     /** The entry of an identity: the hashes, or the reason why there are none. */
     static Map.Entry<String, String> of(Protocol<?> protocol, int n, Class<?> values, Duration patience) {
         CompletableFuture<Map.Entry<String, String>> entry = new CompletableFuture<>();
+        WaitingCaller caller = new WaitingCaller();
         Runnable work = () -> {
             try {
-                entry.complete(observed(protocol, n, values));
+                entry.complete(observed(protocol, n, values, caller));
             } catch (RuntimeException | Error e) {
                 entry.complete(
                         unknown("its fixed runs ended with " + e.getClass().getSimpleName()));
@@ -58,22 +65,27 @@ final class BehaviourHash {
         Thread thread = new Thread(null, work, "earshot-identity", STACK_BYTES);
         thread.setDaemon(true);
         thread.start();
-        Map.Entry<String, String> result = entry.completeOnTimeout(
-                        unknown("its fixed runs take more than " + patience.toSeconds() + " s"),
-                        patience.toMillis(),
-                        TimeUnit.MILLISECONDS)
-                .join();
+        Optional<Class<?>> needed = caller.initialising.stream()
+                .filter(type -> CodeIdentity.classes(protocol.type()).contains(type))
+                .findFirst();
+        Optional<Map.Entry<String, String>> result =
+                caller.await(entry, patience, needed.isPresent() ? Duration.ofSeconds(BLOCKED_SECONDS) : patience);
         thread.interrupt();
-        return result;
+        return result.orElseGet(
+                () -> unknown(needed.or(() -> caller.initialising.stream().findFirst())
+                        .map(type -> "its fixed runs do not end during the static initialiser of " + type.getName()
+                                + "; start the member outside it")
+                        .orElse("its fixed runs take more than " + patience.toSeconds() + " s")));
     }
 
-    private static Map.Entry<String, String> observed(Protocol<?> protocol, int n, Class<?> values) {
+    private static Map.Entry<String, String> observed(
+            Protocol<?> protocol, int n, Class<?> values, WaitingCaller caller) {
         // the value type may refuse all that is made up, and a generic algorithm does as well with numbers
         for (Class<?> tried : List.of(values, Integer.class)) {
-            BehaviourHash all = new BehaviourHash(protocol, n, tried);
+            BehaviourHash all = new BehaviourHash(protocol, n, tried, caller);
             int repeated = all.runs / 4;
             all.run(0, repeated);
-            BehaviourHash again = new BehaviourHash(protocol, n, tried);
+            BehaviourHash again = new BehaviourHash(protocol, n, tried, caller);
             again.run(0, repeated);
             if (!Arrays.equals(all.hashes, again.hashes)) {
                 return unknown("it is not deterministic");
@@ -102,7 +114,7 @@ final class BehaviourHash {
     private void run(int first, int end) {
         for (int number = first; number < end; number++) {
             hasher.allow(WORK / runs);
-            BehaviourRun<?> run = new BehaviourRun<>(protocol, types, n, new SplitMix64(number), hasher);
+            BehaviourRun<?> run = new BehaviourRun<>(protocol, types, n, new SplitMix64(number), hasher, caller);
             add(0, run.start());
             started |= run.hasStarted();
             int rounds = Math.max(

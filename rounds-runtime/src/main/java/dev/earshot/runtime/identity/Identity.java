@@ -216,6 +216,11 @@ public final class Identity {
         return has(IdentityKeys.STATE);
     }
 
+    /** Why it has no hash of the algorithm's behaviour; empty if it has one. */
+    public Optional<String> missingBehaviour() {
+        return Optional.ofNullable(entries.get(IdentityKeys.NO_BEHAVIOUR));
+    }
+
     int revision() {
         return revision;
     }

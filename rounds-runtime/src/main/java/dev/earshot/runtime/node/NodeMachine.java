@@ -123,6 +123,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 random,
                 notices::complain);
         refuseIfWentBack();
+        warnOfMissingBehaviour(blueprint.protocol.type());
         this.invariants = new NodeAssertions(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);
         this.outbox = new FrameOutbox(n, self, blueprint.wire, links, contacts, ports, notices);
@@ -182,6 +183,15 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (links.isAdmitted()) {
             groups.admit(links.bar(), links.barred());
             journal.ifPresent(this::recover);
+        }
+    }
+
+    private void warnOfMissingBehaviour(Class<?> algorithm) {
+        RoundProcess.Revision declared = algorithm.getAnnotation(RoundProcess.Revision.class);
+        if (declared == null || declared.compareBehaviour()) {
+            identity.missingBehaviour()
+                    .ifPresent(reason -> notices.warn("cannot compare the behaviour of its algorithm with that of its"
+                            + " peers and its journal, since " + reason));
         }
     }
 

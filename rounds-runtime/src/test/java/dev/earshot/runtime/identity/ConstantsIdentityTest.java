@@ -76,6 +76,7 @@ class ConstantsIdentityTest {
     @Test
     void a_constant_is_compared_even_if_no_fixed_run_depends_on_it() {
         assertThat(PATIENT.entries().get("behaviour-1"))
+                .isNotNull()
                 .isEqualTo(MORE_PATIENT.entries().get("behaviour-1"));
         assertThat(PATIENT.difference(of(() -> new Waiting(5_000)))).isEmpty();
         assertThat(PATIENT.difference(Identity.read(MORE_PATIENT.bytes())))
