@@ -67,6 +67,9 @@ final class CorpusRunner implements AutoCloseable {
             answer = verify(row, folder, log);
         }
         if (answer.outcome() != Outcome.CRASHED) {
+            if (build.isCurrent()) {
+                ExecutedCode.assertAmongInputs(process.initialisedClasses());
+            }
             Path draft = Files.writeString(folder.resolve("answer.new"), answer.toString());
             Files.move(draft, stored, StandardCopyOption.ATOMIC_MOVE);
         }

@@ -1,21 +1,19 @@
 package dev.earshot.cli.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * What a release or an earlier commit has decided stays decided, and no false claim is proved. The heavy tests are run and
- * scheduled by the method, so each part of the corpus has its own.
- */
+/** What a release or an earlier commit has decided stays decided, and no false claim is proved. */
 class CorpusTest {
     private static final int PARTS = 20;
 
@@ -38,129 +36,20 @@ class CorpusTest {
                         .map(CorpusRow::input)
                         .sorted()
                         .toList());
-        assertThat(Stream.of(CorpusTest.class.getDeclaredMethods()).map(Method::getName))
-                .filteredOn(name -> name.startsWith("part_"))
-                .hasSize(PARTS);
     }
 
     @Test
-    @Tag("heavy")
-    void part_01_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(1));
+    void code_that_verify_executes_must_be_an_input_of_the_heavy_parts() throws IOException {
+        ExecutedCode.assertAmongInputs("7 Initializing 'dev/earshot/cli/verify/VerifyCommand$1'");
+
+        assertThatThrownBy(() -> ExecutedCode.assertAmongInputs("8 Initializing 'dev/earshot/runtime/core/Rounds'"))
+                .hasMessageContaining("rounds-runtime/src/main/java/dev/earshot/runtime/core/Rounds.java");
     }
 
-    @Test
+    @RepeatedTest(PARTS)
     @Tag("heavy")
-    void part_02_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(2));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_03_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(3));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_04_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(4));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_05_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(5));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_06_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(6));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_07_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(7));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_08_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(8));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_09_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(9));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_10_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(10));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_11_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(11));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_12_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(12));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_13_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(13));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_14_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(14));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_15_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(15));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_16_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(16));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_17_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(17));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_18_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(18));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_19_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(19));
-    }
-
-    @Test
-    @Tag("heavy")
-    void part_20_loses_no_answer() throws Exception {
-        assertNothingIsLost(part(20));
+    void a_part_of_the_corpus_loses_no_answer(RepetitionInfo repetition) throws Exception {
+        assertNothingIsLost(part(repetition.getCurrentRepetition()));
     }
 
     /** Neighbouring rows cost about the same, so they are dealt out in turn. */
@@ -178,6 +67,11 @@ class CorpusTest {
         try (CorpusRunner runner = new CorpusRunner(VerifierBuild.current(), CorpusRunner.RESULTS, Optional.empty())) {
             for (CorpusRow row : rows) {
                 faults.addAll(AnswerCheck.faults(row, runner.answer(row)));
+                if (row.input().startsWith(InputSource.REPORTED_BUGS)
+                        && !StoredRuns.brokenClaims(runner.folder(row))
+                                .containsAll(row.right().falseClaims())) {
+                    faults.add(row.input() + ": no stored run shows the reported bug");
+                }
             }
         }
 

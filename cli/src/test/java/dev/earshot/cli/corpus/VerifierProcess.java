@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class VerifierProcess implements AutoCloseable {
     private final String classPath;
     private final Path folder;
     private Process process;
+    private Path initialised;
 
     VerifierProcess(String classPath, Path folder) {
         this.classPath = classPath;
@@ -81,6 +83,11 @@ final class VerifierProcess implements AutoCloseable {
         return new Ending(cause.get(), exit);
     }
 
+    /** The log of the classes that the JVM of the latest command has initialised. */
+    String initialisedClasses() throws IOException {
+        return new String(Files.readAllBytes(initialised), UTF_8);
+    }
+
     private Process start() throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -94,6 +101,8 @@ final class VerifierProcess implements AutoCloseable {
         if (Runtime.version().feature() >= 23) {
             command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         }
+        initialised = Files.createTempFile(folder, "initialised", ".log");
+        command.add(ExecutedCode.jvmOption(initialised));
         command.addAll(List.of("-cp", classPath, VerifierProcessMain.class.getName()));
         return new ProcessBuilder(command)
                 .directory(folder.toFile())

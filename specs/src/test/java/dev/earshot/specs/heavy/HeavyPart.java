@@ -1,20 +1,24 @@
 package dev.earshot.specs.heavy;
 
-/** One heavy test method: {@code test} is {@code Class#method}, and {@code id} is JUnit's unique ID. */
-record HeavyPart(String module, String test, String id) {
-    String name() {
-        return module + "/" + test;
+/**
+ * One heavy test method, or one repetition of it.
+ *
+ * @param test {@code Class#method}, or {@code Class#method#3} for a repetition
+ * @param id JUnit's unique ID
+ * @param key the {@linkplain Checkout#key hash} of the inputs, for which a pass holds
+ */
+record HeavyPart(String test, String id, PartInputs inputs, String key) {
+    String module() {
+        return inputs.module();
     }
 
-    /** As in {@code cli/SweepCommandTest}. */
-    String testClass() {
-        return module + "/" + test.substring(0, test.indexOf('#'));
+    String name() {
+        return module() + "/" + test;
     }
 
     boolean matches(String selector) {
-        return selector.equals(module)
-                || selector.equals(test)
-                || selector.equals(name())
-                || test.startsWith(selector + "#");
+        return selector.equals(module())
+                || (test + "#").startsWith(selector + "#")
+                || (name() + "#").startsWith(selector + "#");
     }
 }

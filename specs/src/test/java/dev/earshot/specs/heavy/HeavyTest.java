@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +23,28 @@ class HeavyTest {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    private static List<HeavyPart> parts(String... methods) {
-        return Stream.of(methods)
-                .map(method -> new HeavyPart(
-                        "m",
-                        "Samples#" + method,
-                        "[engine:junit-jupiter]/[class:" + Samples.class.getName() + "]/[method:" + method + "()]"))
+    private static final PartInputs INPUTS = new PartInputs("m", List.of("m/**"));
+
+    /** The parts of these methods of {@link Samples}, with the key {@code k}. */
+    private static List<HeavyPart> parts(String... names) {
+        return Stream.of(names)
+                .flatMap(name -> Stream.of(Samples.class.getDeclaredMethods())
+                        .filter(it -> it.getName().equals(name)))
+                .flatMap(method -> WorkerMain.parts("Samples#" + method.getName(), id(method), method).stream())
+                .map(line -> new HeavyPart(line.split("\t")[0], line.split("\t")[1], INPUTS, "k"))
+                .toList();
+    }
+
+    private static String id(Method method) {
+        String test = method.getParameterCount() == 0
+                ? "method:" + method.getName() + "()"
+                : "test-template:" + method.getName() + "(" + method.getParameterTypes()[0].getName() + ")";
+        return "[engine:junit-jupiter]/[class:" + Samples.class.getName() + "]/[" + test + "]";
+    }
+
+    private static List<HeavyPart> named(String... names) {
+        return Stream.of(names)
+                .map(name -> new HeavyPart("T#" + name, "", INPUTS, "k"))
                 .toList();
     }
 
@@ -42,15 +59,31 @@ class HeavyTest {
                 .directory(folder.toFile());
     }
 
-    private Run at(String revision, String... options) throws IOException {
+    private Run run(List<HeavyPart> all, String... options) throws IOException {
         printed.reset();
-        return new Run(folder, revision, new Options(options), new PrintStream(printed, true, UTF_8));
+        return new Run(
+                new SampleClone(folder).with("m/input").checkout(""),
+                new Passes(folder.resolve("passes"), all),
+                folder.resolve("target"),
+                new Options(options),
+                new PrintStream(printed, true, UTF_8));
     }
 
     private int execute(String... methods) throws Exception {
-        Run run = at("a", "--workers", "1");
-        run.execute(parts(methods), module -> jvm());
-        return run.summarise(parts(methods));
+        return execute(parts(methods), "--workers", "1");
+    }
+
+    private int execute(List<HeavyPart> parts, String... options) throws Exception {
+        Run run = run(parts, options);
+        List<HeavyPart> due = run.due(parts);
+        run.execute(due, part -> jvm());
+        run.summarise(parts);
+        return run.exitCode(due);
+    }
+
+    private int status(String... names) throws IOException {
+        Run run = run(named(names), "--status");
+        return run.exitCode(run.due(named(names)));
     }
 
     @Tag("slow")
@@ -58,7 +91,7 @@ class HeavyTest {
     void a_second_run_repeats_only_what_did_not_pass() throws Exception {
         assertThat(execute("exits", "passes_once", "skips", "fails_until_mended"))
                 .isEqualTo(1);
-        assertThat(printed.toString(UTF_8)).contains("passed=1 carried=0 failed=2 skipped=1 pending=0", "to exist");
+        assertThat(printed.toString(UTF_8)).contains("passed=1 stale=3 failed=2 skipped=1", "to exist");
 
         Files.createFile(folder.resolve("mended"));
 
@@ -68,45 +101,77 @@ class HeavyTest {
 
     @Test
     void a_part_fails_at_the_limit() throws IOException {
-        try (Worker worker = new Worker(module -> jvm())) {
+        try (Worker worker = new Worker(part -> jvm())) {
             assertThat(worker.run(parts("hangs").get(0), folder.resolve("log"), Duration.ofMillis(50)))
                     .isEqualTo(Result.FAILED);
         }
     }
 
+    @Tag("slow")
     @Test
-    void a_pass_at_another_commit_counts_only_on_request_and_is_named() throws IOException {
-        Files.writeString(folder.resolve("results.tsv"), "PASSED\t1\ta\tm/Samples#x\nFAILED\t1\ta\tm/Samples#y\nPASS");
+    void only_a_whole_pass_on_unchanged_inputs_is_recorded_and_each_repetition_is_a_part() throws Exception {
+        assertThat(execute("skips_one", "repeats", "edits_its_input")).isEqualTo(1);
 
-        assertThat(at("a").summarise(parts("x"))).isZero();
-        assertThat(at("b").summarise(parts("x"))).isEqualTo(2);
-        assertThat(at("b", "--carry-over").summarise(parts("y"))).isEqualTo(1);
-        assertThat(at("b", "--carry-over").summarise(parts("x"))).isZero();
-        assertThat(printed.toString(UTF_8)).contains("carried over from a, not run at b: 1", "passed=0 carried=1");
+        assertThat(folder.resolve("passes")).content().matches("m/Samples#repeats#2\tk\t\\d+\n");
+        assertThat(printed.toString(UTF_8))
+                .contains("not recorded, since m/input has changed during the run", "failed=1 skipped=1");
+    }
+
+    @Tag("slow")
+    @Test
+    void a_failure_revokes_a_pass_with_the_same_inputs() throws Exception {
+        Path passes = Files.writeString(folder.resolve("passes"), "m/Samples#exits\tk\t7\n");
+
+        assertThat(execute(parts("exits"), "--again")).isEqualTo(1);
+
+        assertThat(passes).hasContent("m/Samples#exits\t-\t7");
+    }
+
+    @Tag("medium")
+    @Test
+    void the_status_is_0_only_if_each_part_has_a_line_with_its_key() throws IOException {
+        Files.writeString(folder.resolve("passes"), "m/T#a\tk\t1\r\nm/T#a\told\t1\nm/T#stale\told\t1\nm/T#torn\tk");
+
+        assertThat(status("a")).isZero();
+        assertThat(List.of(status("a", "stale"), status("a", "torn"), status("a", "new")))
+                .containsOnly(2);
     }
 
     @Test
-    void each_part_is_in_one_slice_and_saved_times_balance_the_slices() throws IOException {
-        List<HeavyPart> all = parts("a", "b", "c", "d");
-        Path times = Files.writeString(folder.resolve("times"), "30\tm/Samples#c\n9\tm/Samples#deleted\n");
-        Results results = at("a").results;
-        results.add(all.get(1), new Results.Entry(Result.PASSED, 100, "a"));
+    void a_pass_replaces_the_lines_of_its_part_and_those_of_deleted_parts_go() throws IOException {
+        Path file = Files.writeString(folder.resolve("passes"), "m/T#b\told\t30\nm/T#a\told\t5\nm/T#deleted\tk\t9\n");
 
-        new Slices(times).save(all, results);
+        new Passes(file, named("a", "b")).add(named("a").get(0), 100);
 
-        assertThat(times).hasContent("100\tm/Samples#b\n30\tm/Samples#c");
-        assertThat(new Options("--slice", "0/2").select(all, new Slices(times))).isEqualTo(parts("b"));
-        assertThat(new Options("--slice", "1/2").select(all, new Slices(times))).isEqualTo(parts("c", "a", "d"));
+        assertThat(file).hasContent("m/T#a\tk\t100\nm/T#b\told\t30");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_sample_has_stale_parts_that_fit_into_the_time() throws IOException {
+        Files.writeString(
+                folder.resolve("passes"),
+                "m/T#a\t-\t50\nm/T#b\t-\t50\nm/T#c\t-\t50\nm/T#long\t-\t61\nm/T#passed\tk\t1\n");
+        List<HeavyPart> all = named("a", "b", "c", "long", "passed", "unmeasured");
+
+        assertThat(run(all, "--minutes", "1").due(all))
+                .hasSize(2)
+                .isSubsetOf(named("a", "b", "c"))
+                .isEqualTo(run(all, "--minutes", "1").due(all));
     }
 
     @Test
-    void a_selection_of_nothing_is_refused() throws IOException {
-        Slices slices = new Slices(folder.resolve("times"));
+    void each_part_is_in_one_slice() {
+        assertThat(new Options("--slice", "0/2").select(named("a", "b", "c"))).isEqualTo(named("a", "c"));
+        assertThat(new Options("--slice", "1/2").select(named("a", "b", "c"))).isEqualTo(named("b"));
+    }
 
-        assertThat(new Options("Samples#a").select(parts("a", "ab"), slices)).isEqualTo(parts("a"));
-        assertThatThrownBy(() -> new Options("m", "Sample").select(parts("a"), slices))
+    @Test
+    void a_selection_of_nothing_is_refused() {
+        assertThat(new Options("T#a").select(named("a#1", "a#2", "ab"))).isEqualTo(named("a#1", "a#2"));
+        assertThatThrownBy(() -> new Options("m", "Sample").select(named("a")))
                 .hasMessage("'Sample' is no option and names no heavy test; see --help");
-        assertThatThrownBy(() -> new Options("--slice", "1/2").select(parts("a"), slices))
+        assertThatThrownBy(() -> new Options("--slice", "1/2").select(named("a")))
                 .hasMessage("no heavy test is selected; choose another slice");
         assertThatThrownBy(() -> new Options("--slice", "7/7"))
                 .hasMessage("--slice is '7/7'; write i/k with 0 <= i < k");

@@ -3,15 +3,13 @@ package dev.earshot.specs.heavy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** The arguments of {@code .ci/heavy}. */
 final class Options {
     final List<String> selectors = new ArrayList<>();
     boolean status;
-    boolean carryOver;
-    boolean saveTimes;
+    boolean again;
     int workers = 2;
     int slice = 0;
     int slices = 1;
@@ -20,51 +18,23 @@ final class Options {
     /** The time to fill; 0 for no limit. */
     int minutes;
 
-    Optional<String> base = Optional.empty();
-    OptionalInt turn = OptionalInt.empty();
-
     Options(String... arguments) {
         var rest = List.of(arguments).iterator();
         while (rest.hasNext()) {
             String word = rest.next();
             switch (word) {
                 case "--status" -> status = true;
-                case "--carry-over" -> carryOver = true;
-                case "--save-times" -> saveTimes = true;
+                case "--again" -> again = true;
                 case "--workers" -> workers = positive(word, rest.hasNext() ? rest.next() : "");
                 case "--limit" -> limit = Duration.ofMinutes(positive(word, rest.hasNext() ? rest.next() : ""));
                 case "--slice" -> slice(rest.hasNext() ? rest.next() : "");
                 case "--minutes" -> minutes = positive(word, rest.hasNext() ? rest.next() : "");
-                case "--base" -> base = Optional.of(base(rest.hasNext() ? rest.next() : ""));
-                case "--turn" -> turn = OptionalInt.of(turn(rest.hasNext() ? rest.next() : ""));
                 default -> selectors.add(word);
             }
         }
-        if (minutes > 0 && slices > 1) {
-            throw new IllegalArgumentException("--minutes and --slice both select parts; give one of them");
+        if (status && (again || minutes > 0)) {
+            throw new IllegalArgumentException("--status runs nothing; leave out --again and --minutes");
         }
-        if (minutes == 0 && (base.isPresent() || turn.isPresent())) {
-            throw new IllegalArgumentException("--base and --turn need --minutes");
-        }
-    }
-
-    /** The recorded seconds that the workers have together. */
-    long budget() {
-        return 60L * minutes * workers;
-    }
-
-    private static String base(String value) {
-        if (value.isEmpty() || value.startsWith("-")) {
-            throw new IllegalArgumentException("--base is '" + value + "'; name a commit");
-        }
-        return value;
-    }
-
-    private static int turn(String value) {
-        if (!value.matches("\\d{1,9}")) {
-            throw new IllegalArgumentException("--turn is '" + value + "'; write a number from 0");
-        }
-        return Integer.parseInt(value);
     }
 
     private static int positive(String option, String value) {
@@ -83,20 +53,18 @@ final class Options {
         }
     }
 
-    List<HeavyPart> select(List<HeavyPart> all, Slices durations) {
+    List<HeavyPart> select(List<HeavyPart> all) {
         for (String selector : selectors) {
             if (all.stream().noneMatch(part -> part.matches(selector))) {
                 throw new IllegalArgumentException(
                         "'" + selector + "' is no option and names no heavy test; see --help");
             }
         }
-        List<HeavyPart> selected = (slices == 1
-                        ? all
-                        : durations.divide(all, slices).get(slice))
-                .stream()
-                        .filter(part ->
-                                selectors.isEmpty() || selectors.stream().anyMatch(part::matches))
-                        .toList();
+        List<HeavyPart> selected = IntStream.range(0, all.size())
+                .filter(index -> index % slices == slice)
+                .mapToObj(all::get)
+                .filter(part -> selectors.isEmpty() || selectors.stream().anyMatch(part::matches))
+                .toList();
         if (selected.isEmpty()) {
             throw new IllegalArgumentException("no heavy test is selected; choose another slice");
         }

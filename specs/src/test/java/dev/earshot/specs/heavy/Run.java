@@ -1,75 +1,82 @@
 package dev.earshot.specs.heavy;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs the parts that have not passed at a revision, and sums up. */
+/** Runs the stale parts, records their passes, and sums up. */
 final class Run {
-    private enum State {
-        PASSED,
-        CARRIED,
-        FAILED,
-        SKIPPED,
-        PENDING
-    }
-
     private static final int SHOWN_LINES = 200;
 
-    final Results results;
-    private final Path folder;
-    private final String revision;
+    private final Checkout checkout;
+    private final Passes passes;
+    private final Path logs;
     private final Options options;
     private final PrintStream out;
+    private final Map<HeavyPart, Result> results = new ConcurrentHashMap<>();
     private volatile boolean stopped;
 
-    Run(Path folder, String revision, Options options, PrintStream out) throws IOException {
-        this.folder = folder;
-        this.revision = revision;
+    Run(Checkout checkout, Passes passes, Path logs, Options options, PrintStream out) {
+        this.checkout = checkout;
+        this.passes = passes;
+        this.logs = logs;
         this.options = options;
         this.out = out;
-        results = new Results(folder.resolve("results.tsv"));
     }
 
-    private State state(HeavyPart part) {
-        return results.of(part)
-                .map(entry -> switch (entry.result()) {
-                    case FAILED -> State.FAILED;
-                    case SKIPPED -> State.SKIPPED;
-                    case PASSED ->
-                        entry.revision().equals(revision)
-                                ? State.PASSED
-                                : options.carryOver ? State.CARRIED : State.PENDING;
-                })
-                .orElse(State.PENDING);
+    /** Those of the parts that this run is to execute. */
+    List<HeavyPart> due(List<HeavyPart> parts) {
+        List<HeavyPart> due = parts.stream()
+                .filter(part -> options.again || !passes.holdsFor(part))
+                .toList();
+        return options.minutes == 0 ? due : fitting(due);
     }
 
-    private boolean isDue(HeavyPart part) {
-        return state(part) != State.PASSED && state(part) != State.CARRIED;
+    /** A sample that fills the time of the workers. The keys seed it, so equal inputs give the same sample. */
+    private List<HeavyPart> fitting(List<HeavyPart> parts) {
+        List<HeavyPart> shuffled = new ArrayList<>(parts);
+        Collections.shuffle(
+                shuffled, new Random(parts.stream().map(HeavyPart::key).toList().hashCode()));
+        long perWorker = 60L * options.minutes;
+        long left = perWorker * options.workers;
+        List<HeavyPart> chosen = new ArrayList<>();
+        for (HeavyPart part : shuffled) {
+            if (passes.seconds(part) <= Math.min(left, perWorker)) {
+                chosen.add(part);
+                left -= passes.seconds(part);
+            }
+        }
+        // the longest first, so that the workers end at about the same time
+        chosen.sort(Comparator.comparingLong(passes::seconds).reversed());
+        return chosen;
     }
 
     private Path log(HeavyPart part) {
-        return folder.resolve(part.name() + ".log");
+        return logs.resolve(part.name() + ".log");
     }
 
     void execute(List<HeavyPart> parts, Worker.Jvm jvm) throws InterruptedException, ExecutionException {
-        Queue<HeavyPart> due =
-                new ConcurrentLinkedQueue<>(parts.stream().filter(this::isDue).toList());
-        out.println(due.size() + " of " + parts.size() + " parts to run at " + revision);
+        Queue<HeavyPart> due = new ConcurrentLinkedQueue<>(parts);
+        out.println("parts to run: " + parts.size() + ", which last took " + seconds(parts) + " s");
         Callable<Void> work = () -> {
             try (Worker worker = new Worker(jvm)) {
                 for (HeavyPart part = due.poll(); part != null && !stopped; part = due.poll()) {
@@ -101,9 +108,18 @@ final class Run {
         if (stopped) {
             return;
         }
-        results.add(part, new Results.Entry(result, seconds, revision));
+        results.put(part, result);
         out.printf("%-7s %4d s  %s%n", result, seconds, part.name());
-        if (result == Result.FAILED) {
+        if (result == Result.PASSED) {
+            // the part ran on a copy, but a build may have changed its classes
+            List<String> changed = checkout.changed(part.inputs());
+            if (changed.isEmpty()) {
+                passes.add(part, seconds);
+            } else {
+                out.println("    not recorded, since " + changed.get(0) + " has changed during the run");
+            }
+        } else if (result == Result.FAILED) {
+            passes.revoke(part);
             List<String> lines = Files.readAllLines(log(part)).stream()
                     .filter(line -> !line.matches("\\s+at (org\\.junit|java\\.base).*"))
                     .toList();
@@ -112,35 +128,31 @@ final class Run {
         }
     }
 
-    /** Prints the summary, and returns the exit code. */
-    int summarise(List<HeavyPart> parts) {
-        Map<State, Integer> counts = new EnumMap<>(State.class);
-        Map<String, Integer> carried = new TreeMap<>();
-        Map<String, Integer> pending = new TreeMap<>();
-        long seconds = 0;
-        for (HeavyPart part : parts) {
-            State state = state(part);
-            counts.merge(state, 1, Integer::sum);
-            if (state == State.PENDING) {
-                pending.merge(part.module(), 1, Integer::sum);
-                continue;
+    void summarise(List<HeavyPart> parts) {
+        results.forEach((part, result) -> {
+            if (result != Result.PASSED) {
+                out.println(result + ": " + log(part));
             }
-            Results.Entry entry = results.of(part).orElseThrow();
-            seconds += entry.seconds();
-            if (state == State.CARRIED) {
-                carried.merge(entry.revision(), 1, Integer::sum);
-            } else if (state != State.PASSED) {
-                out.println(state + " at " + entry.revision() + ": " + log(part));
-            }
+        });
+        List<HeavyPart> stale =
+                parts.stream().filter(part -> !passes.holdsFor(part)).toList();
+        stale.stream()
+                .collect(groupingBy(HeavyPart::module, TreeMap::new, toList()))
+                .forEach((module, its) ->
+                        out.println("stale in " + module + ": " + its.size() + ", about " + seconds(its) + " s"));
+        out.println("RESULT passed=" + (parts.size() - stale.size()) + " stale=" + stale.size()
+                + " failed=" + Collections.frequency(results.values(), Result.FAILED)
+                + " skipped=" + Collections.frequency(results.values(), Result.SKIPPED));
+    }
+
+    int exitCode(List<HeavyPart> due) {
+        if (results.containsValue(Result.FAILED)) {
+            return 1;
         }
-        pending.forEach((module, count) -> out.println("pending in " + module + ": " + count));
-        carried.forEach((other, count) ->
-                out.println("carried over from " + other + ", not run at " + revision + ": " + count));
-        out.print("RESULT revision=" + revision);
-        for (State state : State.values()) {
-            out.print(" " + state.name().toLowerCase(Locale.ROOT) + "=" + counts.getOrDefault(state, 0));
-        }
-        out.println(" seconds=" + seconds);
-        return counts.containsKey(State.FAILED) ? 1 : parts.stream().anyMatch(this::isDue) ? 2 : 0;
+        return !results.containsValue(Result.SKIPPED) && due.stream().allMatch(passes::holdsFor) ? 0 : 2;
+    }
+
+    private long seconds(List<HeavyPart> parts) {
+        return parts.stream().mapToLong(passes::seconds).sum();
     }
 }

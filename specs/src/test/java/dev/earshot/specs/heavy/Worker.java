@@ -11,26 +11,26 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs parts in a child JVM, which is reused until the module changes or a part fails. */
+/** Runs parts in a child JVM, which is reused until the inputs change or a part fails. */
 final class Worker implements AutoCloseable {
-    /** The command that starts {@link WorkerMain} for a module. */
+    /** The command that starts {@link WorkerMain} for a part. */
     interface Jvm {
-        ProcessBuilder of(String module) throws IOException;
+        ProcessBuilder of(HeavyPart part) throws IOException;
     }
 
     private final Jvm jvm;
     private Process process;
-    private String module;
+    private PartInputs inputs;
 
     Worker(Jvm jvm) {
         this.jvm = jvm;
     }
 
     Result run(HeavyPart part, Path log, Duration limit) throws IOException {
-        if (process == null || !process.isAlive() || !part.module().equals(module)) {
+        if (process == null || !process.isAlive() || !part.inputs().equals(inputs)) {
             close();
-            module = part.module();
-            process = jvm.of(module).redirectErrorStream(true).start();
+            inputs = part.inputs();
+            process = jvm.of(part).redirectErrorStream(true).start();
         }
         BufferedWriter ids = process.outputWriter(UTF_8);
         ids.write(part.id() + "\n");

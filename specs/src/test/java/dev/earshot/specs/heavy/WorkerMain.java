@@ -6,12 +6,15 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -56,18 +59,28 @@ final class WorkerMain {
                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
                 .filters(ClassNameFilter.includeClassNamePatterns(".*Test.*"), TagFilter.includeTags("heavy"))
                 .build());
-        Map<String, String> lines = new TreeMap<>();
+        Map<String, List<String>> lines = new TreeMap<>();
         for (TestIdentifier root : plan.getRoots()) {
             for (TestIdentifier test : plan.getDescendants(root)) {
                 if (test.getSource().orElse(null) instanceof MethodSource method) {
                     String name = method.getJavaClass().getSimpleName() + "#" + method.getMethodName();
-                    if (lines.put(name, name + "\t" + test.getUniqueId()) != null) {
+                    if (lines.put(name, parts(name, test.getUniqueId(), method.getJavaMethod())) != null) {
                         throw new IllegalStateException("two heavy tests are named " + name + "; rename one");
                     }
                 }
             }
         }
-        return List.copyOf(lines.values());
+        return lines.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** A line with the name and the ID of the method, or one for each of its repetitions. */
+    static List<String> parts(String name, String id, Method method) {
+        RepeatedTest repeated = method.getAnnotation(RepeatedTest.class);
+        return repeated == null
+                ? List.of(name + "\t" + id)
+                : IntStream.rangeClosed(1, repeated.value())
+                        .mapToObj(i -> name + "#" + i + "\t" + id + "/[test-template-invocation:#" + i + "]")
+                        .toList();
     }
 
     private static Result run(Launcher launcher, String id, PrintStream out) {
@@ -82,6 +95,7 @@ final class WorkerMain {
         if (summary.getTotalFailureCount() > 0) {
             return Result.FAILED;
         }
-        return summary.getTestsSucceededCount() > 0 ? Result.PASSED : Result.SKIPPED;
+        long passed = summary.getTestsSucceededCount();
+        return passed > 0 && passed == summary.getTestsFoundCount() ? Result.PASSED : Result.SKIPPED;
     }
 }
