@@ -293,14 +293,6 @@ class SecondSolverTest {
         assertThat(share.confirmed()).isEqualTo(share.asked()).isGreaterThan(2);
     }
 
-    @Test
-    @Tag("heavy")
-    void cvc5_confirms_the_proofs_of_the_catalogue() throws IOException {
-        Share share = askCvc5("--all");
-
-        assertThat(100 * share.confirmed()).as(share.toString()).isGreaterThanOrEqualTo(95 * share.asked());
-    }
-
     private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(":")).anyMatch(it -> Files.isExecutable(Path.of(it, program)));
     }

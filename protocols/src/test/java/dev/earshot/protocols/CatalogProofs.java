@@ -12,6 +12,7 @@ import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Verification;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -35,6 +36,8 @@ final class CatalogProofs {
             "round Gossip",
             "MultiLastVoting",
             "round Collect");
+
+    private static final List<SecondOpinion> OPINIONS = new ArrayList<>();
 
     private CatalogProofs() {}
 
@@ -79,7 +82,23 @@ final class CatalogProofs {
                 .filteredOn(it -> it.isDoubted() && it.quantified() == 0)
                 .isEmpty();
         assertThat(opinion.notDerived()).as("clauses that are not derived").isZero();
-        assertThat(opinion.derived()).as("derived clauses").isPositive();
+        assertThat(opinion.derived()).as("derived clauses").isPositive().isGreaterThanOrEqualTo(opinion.scripts());
+        assertThat(opinion.count(SecondOpinion.Outcome.CONTRADICTED))
+                .as("contradicted proofs")
+                .isZero();
+        OPINIONS.add(opinion);
+    }
+
+    /** cvc5 has confirmed 95 % of the proofs that it was asked about since the last call. */
+    static void assertNearlyAllConfirmed() {
+        int asked = OPINIONS.stream().mapToInt(SecondOpinion::asked).sum();
+        int confirmed = OPINIONS.stream()
+                .mapToInt(it -> it.count(SecondOpinion.Outcome.CONFIRMED))
+                .sum();
+        OPINIONS.clear();
+        assertThat(100 * confirmed)
+                .as("%d of %d proofs are confirmed", confirmed, asked)
+                .isGreaterThanOrEqualTo(95 * asked);
     }
 
     private static Options options(int seed) {

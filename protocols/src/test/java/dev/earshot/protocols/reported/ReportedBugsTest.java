@@ -2,7 +2,6 @@ package dev.earshot.protocols.reported;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.protocols.Refutations;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -10,16 +9,12 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** That {@code verify} refutes each bug is tested by the corpus, which also replays the runs. */
 class ReportedBugsTest {
     private static final int STEERED_ROUNDS = 30_000;
 
@@ -55,41 +50,6 @@ class ReportedBugsTest {
 
         assertThat(sample.failure()).isEmpty();
         assertThat(sample.rounds()).isGreaterThan(STEERED_ROUNDS / 2);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @EnumSource(names = {"OLD_TERM_COMMIT", "LONGEST_LOG", "HEARTBEAT_COMMIT"})
-    void verify_refutes_the_bugs_in_logs(ReportedBug bug) {
-        assertRefuted(bug);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @EnumSource(names = {"FORGOTTEN_VOTE", "SINGLE_BALLOT", "STALE_PROMISE", "SMALL_QUORUM", "MISSING_JUSTIFICATION"})
-    void verify_refutes_the_bugs_in_single_decisions(ReportedBug bug) {
-        assertRefuted(bug);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @EnumSource(names = {"LAST_BETTER_LOG", "DROPPED_LOCK", "STALE_TAIL", "UNRAISED_PROMISE"})
-    void verify_refutes_the_bugs_that_need_several_leaders(ReportedBug bug) {
-        assertRefuted(bug);
-    }
-
-    /** As the command does it, with inference. */
-    private static void assertRefuted(ReportedBug bug) {
-        String property = bug.wrong().spec().claims().get(0).name();
-        Verifier verifier =
-                new Verifier(Options.usual().validating(20), Progress.none(), Reader.create()).inferring(true);
-
-        assertThat(Refutations.verdict(verifier.verify(bug.wrong()), property))
-                .isInstanceOfSatisfying(
-                        Verdict.Refuted.class,
-                        refuted -> assertThat(
-                                        broken(bug.wrong(), refuted.trace().schedule()))
-                                .contains(property));
     }
 
     private static Sample steered(Protocol<?> protocol, int n) {

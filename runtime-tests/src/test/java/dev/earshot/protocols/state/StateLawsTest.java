@@ -22,8 +22,12 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.values.DeepCopier;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,18 +198,35 @@ class StateLawsTest {
         }
     }
 
+    /** Ends the verification once its proofs have failed, since neither a run nor advice is of use here. */
+    private static boolean isProved(Protocol<?> protocol) {
+        AtomicReference<Verifier> verifier = new AtomicReference<>();
+        Progress untilFailure = new Progress() {
+            @Override
+            public void at(int done, int total, String task) {}
+
+            @Override
+            public void refuted(String claim, Trace run) {
+                verifier.get().cancel();
+            }
+
+            @Override
+            public void allDecided(List<Report.ObligationReport> obligations) {
+                if (obligations.stream().anyMatch(it -> !it.verdict().isGood())) {
+                    verifier.get().cancel();
+                }
+            }
+        };
+        verifier.set(new Verifier(ToyBudget.options(20), untilFailure, Reader.create()).inferring(false));
+        return verifier.get().verify(protocol).exitCode() == 0;
+    }
+
     private void assertProvedRuns(long first, int count, int wanted) throws Exception {
         int proved = 0;
         for (var each : protocols(first, count).entrySet()) {
             Protocol<?> protocol = each.getValue();
             try {
-                if (proved < wanted
-                        && Reader.create().read(protocol).system().isPresent()
-                        && ToyBudget.verifier(20)
-                                        .inferring(false)
-                                        .verify(protocol)
-                                        .exitCode()
-                                == 0) {
+                if (proved < wanted && Reader.create().read(protocol).system().isPresent() && isProved(protocol)) {
                     proved++;
                     assertRunsEverywhere(protocol);
                 }
