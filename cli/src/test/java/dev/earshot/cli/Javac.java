@@ -2,15 +2,22 @@ package dev.earshot.cli;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** The compiler, with the classes of this test on its class path. */
 final class Javac {
+    /** Keeps the jars of the class path open. Indexing them takes longer than compiling a small class. */
+    private static final StandardJavaFileManager FILES =
+            ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null);
+
     private Javac() {}
 
     /** What it says; an empty string if all is well. */
@@ -30,10 +37,20 @@ final class Javac {
         Files.createDirectories(file.getParent());
         Files.createDirectories(classes);
         Files.writeString(file, source);
-        String said = run(List.of("-d", classes.toString(), file.toString()));
+        String said = compile(file, classes);
         if (!said.isEmpty()) {
             throw new AssertionError(said);
         }
         return classes;
+    }
+
+    private static synchronized String compile(Path file, Path classes) throws IOException {
+        StringWriter said = new StringWriter();
+        FILES.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+        ToolProvider.getSystemJavaCompiler()
+                .getTask(said, FILES, null, List.of("-proc:none"), null, FILES.getJavaFileObjects(file))
+                .call();
+        FILES.flush();
+        return said.toString();
     }
 }
