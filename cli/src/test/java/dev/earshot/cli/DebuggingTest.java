@@ -44,7 +44,7 @@ class DebuggingTest {
     }
 
     private Ran earshot(String line) {
-        return Ran.in(folder, (line + " --classpath classes").split(" "));
+        return Ran.onToy(folder, (line + " --classpath classes").split(" "));
     }
 
     /** All that a JVM of its own writes for a command, which must succeed. */

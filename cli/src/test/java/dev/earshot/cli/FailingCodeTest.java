@@ -108,7 +108,7 @@ class FailingCodeTest {
         System.setProperty("failing", failing);
         List<String> args = new ArrayList<>(List.of(command.split(" ")));
         args.addAll(List.of("Failing", "--classpath", classes.toString()));
-        return Ran.in(folder, args.toArray(String[]::new));
+        return Ran.onToy(folder, args.toArray(String[]::new));
     }
 
     @Tag("slow")
@@ -122,7 +122,7 @@ class FailingCodeTest {
                         "g.forAll(q -> java.util.stream.IntStream.range(0, 9).allMatch(i -> at(\"claim\")))"));
         System.setProperty("failing", "loop claim");
 
-        Ran ran = Ran.in(folder, "sample", "Failing", "--n", "2", "--classpath", ranging.toString());
+        Ran ran = Ran.onToy(folder, "sample", "Failing", "--n", "2", "--classpath", ranging.toString());
 
         assertThat(ran.err().replaceAll("Failing.java:\\d+", "LINE"))
                 .isEqualTo("error: a claim cannot be judged by executing it: the range at LINE has not ended for 2 s;"
@@ -210,7 +210,7 @@ class FailingCodeTest {
             for (String command : List.of("verify --cases 20", "explore --n 2", "sample --n 2")) {
                 List<String> args = new ArrayList<>(List.of(command.split(" ")));
                 args.addAll(List.of("Values$P" + i, "--classpath", classes.toString()));
-                Ran ran = Ran.in(folder, args.toArray(String[]::new));
+                Ran ran = Ran.onToy(folder, args.toArray(String[]::new));
 
                 softly.assertThat(ran.exit())
                         .as(
@@ -251,7 +251,7 @@ class FailingCodeTest {
                 """);
 
         for (String command : List.of("sample", "explore", "simulate")) {
-            Ran ran = Ran.in(own, command, "Empty", "--n", "3", "--classpath", compiled.toString());
+            Ran ran = Ran.onToy(own, command, "Empty", "--n", "3", "--classpath", compiled.toString());
 
             assertThat(ran.out())
                     .as(command)

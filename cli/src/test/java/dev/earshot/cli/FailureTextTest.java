@@ -38,7 +38,7 @@ class FailureTextTest {
         String source = SOURCE.replace("CLAIMS", claims);
         Path classes = Javac.compiled(folder, "Clock", source);
         Files.writeString(classes.resolveSibling("Clock.java"), source.replace("\n", "\r\n"));
-        return Ran.in(
+        return Ran.onToy(
                         folder,
                         ("verify Clock --cases 20 --classpath " + folder.relativize(classes) + options).split(" "))
                 .out();

@@ -17,7 +17,7 @@ class JdkValuesTest {
     Path folder;
 
     private Ran earshot(String line) {
-        return Ran.in(folder, (line + " --classpath classes").split(" ", -1));
+        return Ran.onToy(folder, (line + " --classpath classes").split(" ", -1));
     }
 
     @ParameterizedTest

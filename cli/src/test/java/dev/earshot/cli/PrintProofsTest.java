@@ -94,18 +94,20 @@ class PrintProofsTest {
     private static int classes;
 
     private static Ran verified(String body, String... options) throws IOException {
+        return Ran.onToy(folder, command(body, options));
+    }
+
+    private static String[] command(String body, String... options) throws IOException {
         String name = "Case" + classes++;
         Path compiled = Javac.compiled(
                 folder.resolve(name), name, SOURCE.replace("BODY", body).replace("NAME", name));
-        return Ran.in(
-                folder,
-                Stream.concat(Stream.of("verify", name, "--classpath", compiled.toString()), Stream.of(options))
-                        .toArray(String[]::new));
+        return Stream.concat(Stream.of("verify", name, "--classpath", compiled.toString()), Stream.of(options))
+                .toArray(String[]::new);
     }
 
     @Test
     void the_usual_ways_to_print_and_log_are_proved() throws IOException {
-        Ran ran = verified(HARMLESS);
+        Ran ran = Ran.in(folder, command(HARMLESS));
 
         assertThat(ran.exit()).as(ran.both()).isZero();
         assertThat(ran.out()).contains("the proof trusts streams and loggers");

@@ -2,10 +2,12 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
+import dev.earshot.verifier.Options;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
  * A command that was run in this JVM: how it ended and what it printed.
@@ -14,6 +16,15 @@ import java.nio.file.Path;
  */
 record Ran(int exit, String out, String err, String both) {
     static Ran in(Path directory, String... args) {
+        return in(directory, UnaryOperator.identity(), args);
+    }
+
+    /** Runs a command with {@link ToyCommandBudget}. */
+    static Ran onToy(Path directory, String... args) {
+        return in(directory, ToyCommandBudget::limited, args);
+    }
+
+    private static Ran in(Path directory, UnaryOperator<Options> budgets, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         ByteArrayOutputStream both = new ByteArrayOutputStream();
@@ -27,8 +38,10 @@ record Ran(int exit, String out, String err, String both) {
                 false,
                 false,
                 false,
+                0,
                 System::nanoTime,
-                new Folders());
+                new Folders(),
+                budgets);
         int exit = Shell.run(console, args);
         return new Ran(exit, text(out), text(err), text(both));
     }

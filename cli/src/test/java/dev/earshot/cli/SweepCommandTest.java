@@ -24,7 +24,7 @@ class SweepCommandTest {
         String source = Files.readString(Path.of("../docs/tutorial/tutorial/Fractions.java"))
                 .replace("p.adopt >= 2 * (12 - p.decide)", constraint);
         Path classes = Javac.compiled(folder, "tutorial.Fractions", source);
-        return Ran.in(
+        return Ran.onToy(
                 folder,
                 Stream.concat(
                                 Stream.of("sweep", "tutorial.Fractions", "--classpath", classes.toString()),
@@ -104,7 +104,7 @@ class SweepCommandTest {
                 }
                 """));
 
-        Ran outside = Ran.in(folder, "sweep", "Toy", "--classpath", classes.toString(), "-P", "k=1");
+        Ran outside = Ran.onToy(folder, "sweep", "Toy", "--classpath", classes.toString(), "-P", "k=1");
 
         assertThat(outside.out()).contains("\"two\" was reached only with other values");
         assertThat(outside.exit()).isEqualTo(2);
@@ -118,7 +118,7 @@ class SweepCommandTest {
                 "explore UniformVoting --n 1 --inductive"
             })
     void a_search_says_that_it_takes_the_enforced_condition_on_trust(String line) {
-        assertThat(Ran.in(folder, line.split(" ")).out()).contains("only verify checks that the enforced");
+        assertThat(Ran.onToy(folder, line.split(" ")).out()).contains("only verify checks that the enforced");
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class SweepCommandTest {
                 "verify Ate --stability 1|--stability compares seeds; give 2 or more, as in --stability 20"
             })
     void bad_ranges_are_refused(String line, String error) {
-        Ran ran = Ran.in(folder, line.split(" "));
+        Ran ran = Ran.onToy(folder, line.split(" "));
 
         assertThat(ran.err()).isEqualTo("error: " + error + "\n");
         assertThat(ran.exit()).isEqualTo(3);

@@ -1,6 +1,7 @@
 package dev.earshot.cli.console;
 
 import dev.earshot.specs.diagram.RunTable;
+import dev.earshot.verifier.Options;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  * @param columns the width of out if it is a terminal, else 0
  * @param clock the time in nanoseconds, from any origin
  * @param folders that the command writes to
+ * @param budgets is applied to the options of verify and sweep, so that tests of those commands can do with less
  */
 public record Console(
         Path directory,
@@ -37,9 +40,25 @@ public record Console(
         boolean coloured,
         int columns,
         LongSupplier clock,
-        Folders folders) {
+        Folders folders,
+        UnaryOperator<Options> budgets) {
     /** The width of a terminal that does not tell its own. */
     private static final int USUAL_COLUMNS = 80;
+
+    /** A console for commands with the usual budgets. */
+    public Console(
+            Path directory,
+            Path caches,
+            PrintStream out,
+            PrintStream err,
+            boolean live,
+            boolean lines,
+            boolean coloured,
+            int columns,
+            LongSupplier clock,
+            Folders folders) {
+        this(directory, caches, out, err, live, lines, coloured, columns, clock, folders, UnaryOperator.identity());
+    }
 
     /** A console whose lines may have any length. */
     public Console(

@@ -97,7 +97,7 @@ public final class SweepCommand extends Question {
             Verifier verifier = inference
                     .settings(console)
                     .appliedTo(new Verifier(
-                            Options.usual(),
+                            console.budgets().apply(Options.usual()),
                             (done, total, task) -> progress.still(),
                             SourceFolders.reader(console.directory())));
             Map<Set<String>, Sweep<?>> sweeps = new HashMap<>();

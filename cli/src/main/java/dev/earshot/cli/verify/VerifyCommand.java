@@ -303,7 +303,7 @@ public final class VerifyCommand implements Command {
                 given.orElseGet(() -> store(console)),
                 protocols.get(0),
                 places,
-                List.of(options(seed), claims, noInfer)));
+                List.of(options(console, seed), claims, noInfer)));
     }
 
     /** All of them, loaded before the first is verified: what is wrong with the last is known at once. */
@@ -344,7 +344,7 @@ public final class VerifyCommand implements Command {
 
     private List<Report> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
             throws InterruptedException {
-        Options usual = options(seed);
+        Options usual = options(console, seed);
         ProofStore store = noCache ? ProofStore.none() : given.orElseGet(() -> store(console));
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
@@ -418,9 +418,10 @@ public final class VerifyCommand implements Command {
         }
     }
 
-    private Options options(int solverSeed) {
+    private Options options(Console console, int solverSeed) {
         try {
-            return Options.seeded(solverSeed).validating(cases).withEffortTimes(effort);
+            return console.budgets()
+                    .apply(Options.seeded(solverSeed).validating(cases).withEffortTimes(effort));
         } catch (IllegalArgumentException e) {
             throw new InputException("--effort: " + e.getMessage());
         }
@@ -436,7 +437,9 @@ public final class VerifyCommand implements Command {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
-            bySeed.put(next, verified(console, protocol, options(next), ProofStore.none(), decided, Optional.empty()));
+            bySeed.put(
+                    next,
+                    verified(console, protocol, options(console, next), ProofStore.none(), decided, Optional.empty()));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");

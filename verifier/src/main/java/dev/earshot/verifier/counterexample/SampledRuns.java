@@ -91,7 +91,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         MODERATE(20_000_000, 4_000_000, 1_000_000, 1_000_000, 1),
         THOROUGH(100_000_000, 8_000_000, 4_000_000, 4_000_000, 1),
         /** For code that nothing else searches. */
-        ONLY(12_000_000, 8_000_000, 8_000_000, 32_000_000, 0);
+        ONLY(12_000_000, 8_000_000, 8_000_000, 32_000_000, 0),
+        /** In place of {@link #ONLY}, where the options allow few states. */
+        GLANCE(1_000_000, 500_000, 500_000, 500_000, 0);
 
         private final long effort;
         /** The further effort for partitions. */

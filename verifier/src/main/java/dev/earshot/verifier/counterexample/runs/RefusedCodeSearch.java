@@ -57,7 +57,9 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
                 .filter(claim -> claim.kind() != ClaimStatusTable.Kind.REACHABLE)
                 .forEach(claim -> claims.add(claim.name()));
         try {
-            SampledRuns.Result sampled = SampledRuns.search(protocol, claims, SampledRuns.Stage.ONLY, cancelled);
+            SampledRuns.Stage stage =
+                    RunSearchLimits.affordsSampling(options) ? SampledRuns.Stage.ONLY : SampledRuns.Stage.GLANCE;
+            SampledRuns.Result sampled = SampledRuns.search(protocol, claims, stage, cancelled);
             attempts.add(
                     Attempt.Kind.SEARCH,
                     "refused/sampling",

@@ -75,6 +75,10 @@ record RunSearchLimits(RoundSystem system, Options options, int least) {
 
     /** Sampling has a fixed cost, which is out of proportion to less than the usual budget. */
     boolean affordsSampling() {
+        return affordsSampling(options);
+    }
+
+    static boolean affordsSampling(Options options) {
         return options.states() >= Options.usual().states();
     }
 

@@ -37,7 +37,7 @@ final class AdviceChecker {
     private final Prover prover;
     private final List<Integer> sizes;
     private final BooleanSupplier cancelled;
-    private long left = BUDGET;
+    private long left;
 
     /** The effort that is left for {@link #holdsAmongSmallIntegers}, which must not take that of the other trials. */
     private long leftForSmallIntegers;
@@ -60,6 +60,8 @@ final class AdviceChecker {
                 .filter(n -> n <= LARGEST || (n.equals(allowed.get(0)) && n <= SEARCHED))
                 .toList();
         this.cancelled = cancelled;
+        // settings with small efforts get advice in proportion
+        this.left = Math.min(BUDGET, 2 * settings.finite().perCheck());
         this.leftForSmallIntegers = settings.finite().perCheck();
     }
 
