@@ -54,10 +54,14 @@
     <!-- Surefire's JVMs for a module; a second one would spend most of the quick tests on warming up -->
     <forkCount>1</forkCount>
     <test.jvm.args/>
+    <!-- with the quick compiler alone, the code cache has 48 MB, and a long run keeps discarding and compiling the same code -->
+    <test.memory>-XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m</test.memory>
+    <!-- .ci/run asks for huge pages where Linux gives them on request -->
+    <test.pages/>
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
-    <!-- for verifier and protocols, whose quick tests end before the optimising compiler pays -->
+    <!-- for the modules that prove, simulate or lint for minutes, and whose quick tests end before the optimising compiler pays -->
     <test.compiler.proofs>-XX:TieredStopAtLevel=1</test.compiler.proofs>
     <!-- the phase in which the archive is made and tested; the profiles archive, medium and release set it -->
     <archive.phase>none</archive.phase>
@@ -67,6 +71,8 @@
     <!-- whether small examples are verified with the full budgets -->
     <earshot.test.full>false</earshot.test.full>
     <golden.update>false</golden.update>
+    <!-- a commit; only the files that differ from it are formatted or checked -->
+    <format.since>NONE</format.since>
   </properties>
 
   <!-- Users import this pom as the BOM, where a version also overrides what their own libraries ask for. So it has
@@ -103,7 +109,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- most tests are short and have one thread: the optimising compiler would take a core and give little back -->
-            <argLine>${test.compiler} -XX:+UseSerialGC ${test.jvm.args}</argLine>
+            <argLine>${test.compiler} ${test.memory} ${test.pages} ${test.jvm.args}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
@@ -227,6 +233,7 @@
           <java>
             <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
           </java>
+          <ratchetFrom>${format.since}</ratchetFrom>
         </configuration>
       </plugin>
     </plugins>
@@ -247,6 +254,13 @@
       <activation><jdk>[23,)</jdk></activation>
       <properties>
         <test.jvm.args>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm.args>
+      </properties>
+    </profile>
+    <profile>
+      <id>huge-pages</id>
+      <activation><property><name>env.EARSHOT_HUGE_PAGES</name></property></activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages</test.pages>
       </properties>
     </profile>
     <profile>

@@ -11,6 +11,10 @@
   <name>Earshot command line</name>
   <description>The command earshot.</description>
 
+  <properties>
+    <test.compiler>${test.compiler.proofs}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId></dependency>

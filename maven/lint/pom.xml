@@ -61,9 +61,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Error Prone is a plugin of javac, and uses its internals -->
+          <!-- Error Prone is a plugin of javac, and uses its internals. It computes for minutes, with all syntax trees in memory. -->
           <argLine>
-            -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.args}
+            ${test.compiler.proofs} ${test.memory} ${test.pages} ${test.jvm.args}
+            -XX:InitialRAMPercentage=10
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED
