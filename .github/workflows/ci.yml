@@ -58,7 +58,6 @@ jobs:
       - run: .ci/run "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
-          HEAVY_BASE: ${{ github.event.pull_request.base.sha }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -94,4 +93,7 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: heavy-${{ matrix.slice }}
-          path: target/heavy
+          include-hidden-files: true
+          path: |
+            target/heavy
+            .ci/heavy-passes.tsv

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.TestTag;
@@ -22,9 +22,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Records the CPU time of each test method, in the folder that the configuration parameter {@value #FOLDER} names.
+ * Records the CPU time and the wall time of each test method, in the folder that the configuration parameter {@value #FOLDER} names.
  *
- * <p>Each class gets a file, whose lines hold milliseconds, tags and a name, separated by tabs. A method's line covers all
+ * <p>Each class gets a file, whose lines hold those two in milliseconds, tags and a name, separated by tabs. A method's line covers all
  * its invocations. The line of the class has the remainder: shared set-up, and the rules of ArchUnit. The tests of one JVM
  * must run one after the other.
  *
@@ -33,22 +33,32 @@ import org.junit.platform.launcher.TestPlan;
 public final class CpuTimes implements TestExecutionListener {
     static final String FOLDER = "earshot.test.cpu-times";
 
-    private record Running(TestIdentifier test, String name, long start, long recordedBefore) {}
+    record Times(long cpu, long wall) {
+        Times plus(Times other) {
+            return new Times(cpu + other.cpu, wall + other.wall);
+        }
 
-    private final LongSupplier cpuMillis;
+        Times minus(Times other) {
+            return new Times(cpu - other.cpu, wall - other.wall);
+        }
+    }
+
+    private record Running(TestIdentifier test, String name, Times start, Times recordedBefore) {}
+
+    private final Supplier<Times> clocks;
     private final Deque<Running> running = new ArrayDeque<>();
     private final List<String> lines = new ArrayList<>();
     private Optional<Path> folder = Optional.empty();
 
     /** The sum of all lines so far, by which a class leaves out the time of its methods. */
-    private long recorded;
+    private Times recorded = new Times(0, 0);
 
     public CpuTimes() {
-        this(CpuClock::millis);
+        this(() -> new Times(CpuClock.millis(), System.nanoTime() / 1_000_000));
     }
 
-    CpuTimes(LongSupplier cpuMillis) {
-        this.cpuMillis = cpuMillis;
+    CpuTimes(Supplier<Times> clocks) {
+        this.clocks = clocks;
     }
 
     @Override
@@ -74,7 +84,7 @@ public final class CpuTimes implements TestExecutionListener {
     }
 
     private void start(TestIdentifier test, String name) {
-        running.push(new Running(test, name, cpuMillis.getAsLong(), recorded));
+        running.push(new Running(test, name, clocks.get(), recorded));
     }
 
     @Override
@@ -83,10 +93,10 @@ public final class CpuTimes implements TestExecutionListener {
             return;
         }
         Running finished = running.pop();
-        long own = cpuMillis.getAsLong() - finished.start() - (recorded - finished.recordedBefore());
-        recorded += own;
+        Times own = clocks.get().minus(finished.start()).minus(recorded.minus(finished.recordedBefore()));
+        recorded = recorded.plus(own);
         String tags = test.getTags().stream().map(TestTag::getName).sorted().collect(joining(","));
-        lines.add(own + "\t" + tags + "\t" + finished.name());
+        lines.add(own.cpu() + "\t" + own.wall() + "\t" + tags + "\t" + finished.name());
         if (running.isEmpty()) {
             write(finished.name());
         }

@@ -52,12 +52,14 @@ class CpuTimesTest {
                                 .selectors(selectClass(Sample.class))
                                 .configurationParameter(CpuTimes.FOLDER, folder.toString())
                                 .build(),
-                        new CpuTimes(CLOCK::get));
+                        new CpuTimes(() -> new CpuTimes.Times(CLOCK.get(), 2 * CLOCK.get())));
 
         String sample = Sample.class.getName();
         assertThat(Files.readAllLines(folder.resolve(sample + ".tsv")))
                 .containsExactlyInAnyOrder(
-                        "2000\tmedium\t" + sample + "#once", "30\t\t" + sample + "#repeated", "700\t\t" + sample);
+                        "2000\t4000\tmedium\t" + sample + "#once",
+                        "30\t60\t\t" + sample + "#repeated",
+                        "700\t1400\t\t" + sample);
     }
 
     @Test

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code .ci/run} in a repository of its own, where stand-ins for Maven and the other scripts log their calls. */
 @Tag("medium")
@@ -25,29 +23,30 @@ class StagesTest {
     private static final String STAND_IN = """
             #!/bin/sh
             call=$(echo "${EARSHOT_MEDIUM_TESTS:+medium }${0##*/}" "$@" | sed 's/ -Pmedium .*/ on a newer JDK/')
+            [ "$1" != --commit ] || exec echo HEAD
             echo "$call" >>"$HOME/calls"
             [ "$call" != previous-release ] || echo previous.jar
             eval "$HOOK"
             """;
 
-    private static final String FORMAT = "mvn -B spotless:check";
+    private static final String FORMAT = "mvn -B spotless:check -Dformat.since=HEAD";
     private static final String BUILD = "medium mvn -B verify";
     private static final String PACKAGE = "mvn -B -q -Parchive -DskipTests package";
     private static final String SLOW =
             "mvn -B -Pheavy -Dgroups=(catalogue | slow) & !heavy -Dprevious.jar=previous.jar verify";
     private static final String HEAVY = "heavy --minutes 3 --limit 15";
     private static final String JDK = "mvn -B on a newer JDK";
-    private static final List<String> ALL = List.of(
-            FORMAT,
-            "lint-scripts",
-            "previous-release",
-            BUILD,
-            "neighbours",
-            "builds surefire_2_22 surefire_3_5",
-            "previous-release",
-            SLOW,
-            HEAVY,
-            JDK);
+
+    /** The calls of each group of stages. */
+    private static final List<List<String>> GROUPS = List.of(
+            List.of(FORMAT, "lint-scripts", "previous-release"),
+            List.of(BUILD),
+            List.of("neighbours", "builds surefire_2_22 surefire_3_5", JDK),
+            List.of("previous-release", SLOW),
+            List.of(HEAVY));
+
+    private static final List<String> ALL =
+            GROUPS.stream().flatMap(List::stream).toList();
 
     private record Ran(int exit, String printed, List<String> calls) {}
 
@@ -72,6 +71,7 @@ class StagesTest {
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"99\"\n");
         Files.copy(Path.of("../.ci/run"), clone.resolve(".ci/run"));
         Files.writeString(clone.resolve(".gitignore"), "target/\n");
+        Files.writeString(clone.resolve("pom.xml"), "spotless-maven-plugin\n1.0\n</java>\n");
         shell("git init && git config user.name test && git config user.email test@example.org");
         shell("git add . && git commit -m first");
     }
@@ -81,7 +81,7 @@ class StagesTest {
         for (int i = 0; i < 2; i++) {
             Ran ran = ci();
 
-            assertThat(ran.calls()).isEqualTo(ALL);
+            assertThat(ran.calls()).containsExactlyInAnyOrderElementsOf(ALL);
             assertThat(ran.exit()).isZero();
             assertThat(ran.printed()).endsWith(" s: passed\n");
         }
@@ -96,63 +96,45 @@ class StagesTest {
 
     @Test
     void the_failure_of_any_command_ends_the_run() throws Exception {
-        for (String call : ALL) {
-            Ran ran = failingAt(call);
+        List<String> begun = new ArrayList<>();
+        for (List<String> group : GROUPS) {
+            begun.addAll(group);
+            for (String call : group) {
+                Ran ran = failingAt(call);
 
-            assertThat(ran.calls()).isEqualTo(ALL.subList(0, ALL.indexOf(call) + 1));
-            assertThat(ran.exit()).isEqualTo(1);
+                assertThat(ran.calls()).contains(call).isSubsetOf(begun);
+                assertThat(ran.printed()).contains(" failed\n").doesNotContain("passed");
+                assertThat(ran.exit()).isEqualTo(1);
+            }
         }
     }
 
     @Test
-    void a_resumed_run_begins_with_the_stage_that_failed() throws Exception {
-        assertThat(failingAt(SLOW).printed())
-                .endsWith(" s: slow failed; go on with --resume, or after a fix with --carry-over\n");
+    void the_stages_of_a_group_run_at_the_same_time_and_each_is_timed() throws Exception {
+        shell("mkfifo $HOME/pipe");
+        environment.put(
+                "HOOK", "case $call in neigh*) timeout 300 cat ~/pipe ;; builds*) timeout 300 tee ~/pipe ;; esac");
 
-        assertThat(ci("--resume").calls()).containsExactly(PACKAGE, "previous-release", SLOW, HEAVY, JDK);
-        assertThat(ci("--resume").calls()).isEmpty();
-    }
+        Ran ran = ci("neighbours", "adoption");
 
-    @ParameterizedTest
-    @ValueSource(strings = {"echo more >>.gitignore", "echo more >>new", "mv new other", "git commit --amend -m other"})
-    void a_pass_does_not_hold_for_changed_sources(String change) throws Exception {
-        shell("echo text >new");
-        ci("format");
-        shell(change);
-
-        assertThat(ci("--resume", "format").calls()).containsExactly(FORMAT, "lint-scripts");
+        assertThat(ran.exit()).isZero();
+        assertThat(ran.printed()).contains("ci: neighbours took ", "ci: adoption took ");
     }
 
     @Test
-    void a_pass_does_not_hold_for_sources_that_were_edited_during_the_stage() throws Exception {
-        environment.put("HOOK", "touch new");
-        ci("build");
-        environment.clear();
-        shell("rm new");
+    void all_files_are_checked_once_the_formatter_has_changed() throws Exception {
+        shell("echo other >>pom.xml");
+        assertThat(ci("format").calls()).startsWith(FORMAT);
 
-        assertThat(ci("--resume", "build").calls()).containsExactly(BUILD);
+        Files.writeString(clone.resolve("pom.xml"), "spotless-maven-plugin\n2.0\n</java>\n");
+        assertThat(ci("format").calls()).startsWith("mvn -B spotless:check -Dformat.since=NONE");
     }
 
     @Test
-    void a_pass_does_not_hold_for_another_slice() throws Exception {
-        ci();
-        environment.put("HEAVY_SLICE", "3/40");
+    void a_slice_of_the_heavy_tests_runs_whole() throws Exception {
+        environment.put("HEAVY_SLICE", "3/8");
 
-        assertThat(ci("--resume").calls()).containsExactly(PACKAGE, "heavy --slice 3/40 --limit 15");
-    }
-
-    @Test
-    void nor_for_another_base_or_turn() throws Exception {
-        ci("heavy");
-        environment.put("HEAVY_BASE", "main");
-
-        assertThat(ci("--resume", "heavy").calls())
-                .containsExactly(PACKAGE, "heavy --minutes 3 --base main --limit 15");
-
-        environment.put("HEAVY_TURN", "7");
-
-        assertThat(ci("--resume", "heavy").calls())
-                .containsExactly(PACKAGE, "heavy --minutes 3 --base main --turn 7 --limit 15");
+        assertThat(ci("heavy").calls()).containsExactly(PACKAGE, "heavy --slice 3/8 --again --limit 15");
     }
 
     @Test
@@ -163,46 +145,25 @@ class StagesTest {
         Ran ran = ci("heavy");
 
         assertThat(ran.calls()).containsExactly(PACKAGE, "heavy --minutes 1 --limit 15");
-        assertThat(ran.printed()).contains("the run is over its 45 minutes");
+        assertThat(ran.printed()).contains("would take the run beyond 45");
     }
 
     @Test
-    void passes_at_other_commits_are_carried_over_on_request_and_named() throws Exception {
-        ci();
-        failingAt(HEAVY);
-        shell("touch fix");
-
-        Ran ran = ci("--carry-over");
-
-        assertThat(ran.calls()).containsExactly(PACKAGE, HEAVY, JDK);
-        assertThat(ran.printed())
-                .endsWith(
-                        " s: passed; carried over from other commits: format previous build neighbours adoption slow\n");
-        assertThat(ci("--resume").calls()).containsExactlyElementsOf(ALL.subList(0, ALL.indexOf(HEAVY)));
-    }
-
-    @Test
-    void a_failure_revokes_a_pass_at_another_commit() throws Exception {
-        ci("build");
-        shell("touch fault");
-        failingAt(BUILD, "--resume", "build");
-
-        assertThat(ci("--carry-over", "build").calls()).containsExactly(BUILD);
-    }
-
-    @Test
-    void the_costly_quick_tests_of_this_build_are_printed_and_fail_nothing() throws Exception {
-        shell("mkdir -p m/target/cpu-times && printf '9000\\t\\tDeleted#a\\n' >m/target/cpu-times/Deleted.tsv");
+    void the_costliest_tests_of_this_build_are_printed_by_tag_and_fail_nothing() throws Exception {
+        shell("mkdir -p m/target/cpu-times && printf '9000\\t1\\t\\tDeleted#a\\n' >m/target/cpu-times/Deleted.tsv");
         environment.put(
                 "HOOK",
-                "printf '600\\t\\tA#over\\n500\\t\\tA#within\\n3000\\tmedium\\tA#tagged\\n1200\\t\\tA\\n'"
+                "printf '600\\t700\\t\\tA#computes\\n3000\\t2000\\tmedium\\tA#tagged\\n100\\t20000\\t\\tA#waits\\n'"
                         + " >m/target/cpu-times/A.tsv");
 
         Ran ran = ci("build");
 
         assertThat(ran.exit()).isZero();
         assertThat(ran.printed().lines().filter(line -> !line.startsWith("ci: ")))
-                .containsExactly("    1.2 s  A", "    0.6 s  A#over");
+                .containsExactly(
+                        "   3.0 s CPU    2.0 s wall  medium  A#tagged",
+                        "   0.1 s CPU   20.0 s wall  quick  A#waits",
+                        "   0.6 s CPU    0.7 s wall  quick  A#computes");
     }
 
     @Test
@@ -212,14 +173,14 @@ class StagesTest {
 
         assertThat(help.printed()).startsWith("Usage: .ci/run ");
         assertThat(list.printed().lines().map(line -> line.split(" ")[0]))
-                .containsExactly("format", "previous", "build", "neighbours", "adoption", "slow", "heavy", "jdk");
+                .containsExactly("format", "previous", "build", "neighbours", "adoption", "jdk", "slow", "heavy");
         assertThat(List.of(help, list))
                 .allMatch(ran -> ran.exit() == 0 && ran.calls().isEmpty());
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
                         "error: 'biuld' is neither an option nor a stage; the stages are format, previous, build,"
-                                + " neighbours, adoption, slow, heavy, jdk\n",
+                                + " neighbours, adoption, jdk, slow, heavy\n",
                         List.of()));
     }
 
@@ -229,9 +190,9 @@ class StagesTest {
                 .isTrue();
     }
 
-    private Ran failingAt(String call, String... arguments) throws Exception {
+    private Ran failingAt(String call) throws Exception {
         environment.put("HOOK", "[ \"$call\" != '" + call + "' ]");
-        Ran ran = ci(arguments);
+        Ran ran = ci();
         environment.clear();
         return ran;
     }
@@ -252,6 +213,7 @@ class StagesTest {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(clone.toFile()).redirectErrorStream(true);
         builder.environment().clear();
+        builder.environment().put("TMPDIR", home.toString());
         builder.environment().put("HOME", home.toString());
         builder.environment().put("PATH", home.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         builder.environment().putAll(environment);
