@@ -22,7 +22,7 @@ final class BehaviourHash {
     /** For code that hangs or is very slow. Giving up never makes two identities differ, so a clock does no harm. */
     static final int PATIENCE_SECONDS = 20;
 
-    /** How long one run may take if it may be waiting for a class that the caller initialises. */
+    /** The patience if the runs may be waiting for a class that the caller initialises. */
     static final int BLOCKED_SECONDS = 2;
 
     /** The hashes: one of the initial states, and one of each round, where the last covers all later rounds. */
@@ -34,7 +34,6 @@ final class BehaviourHash {
 
     private final Protocol<?> protocol;
     private final BehaviourRun.Types types;
-    private final WaitingCaller caller;
     private final int n;
     private final int runs;
     private final ValueHasher hasher = new ValueHasher();
@@ -42,9 +41,8 @@ final class BehaviourHash {
     private boolean started;
     private boolean failedAssertion;
 
-    private BehaviourHash(Protocol<?> protocol, int n, Class<?> values, WaitingCaller caller) {
+    private BehaviourHash(Protocol<?> protocol, int n, Class<?> values) {
         this.protocol = protocol;
-        this.caller = caller;
         this.types = BehaviourRun.Types.of(protocol, values);
         this.n = n;
         this.runs = Math.max(16, 192 / Math.max(3, n));
@@ -54,9 +52,14 @@ final class BehaviourHash {
     static Map.Entry<String, String> of(Protocol<?> protocol, int n, Class<?> values, Duration patience) {
         CompletableFuture<Map.Entry<String, String>> entry = new CompletableFuture<>();
         WaitingCaller caller = new WaitingCaller();
+        Optional<Class<?>> needed = caller.initialising.stream()
+                .filter(type -> CodeIdentity.classes(protocol.type()).contains(type))
+                .findFirst();
+        // on the caller's thread, a constructor could read static fields of that class before they have their values
+        boolean asksCaller = !caller.initialising.isEmpty() && needed.isEmpty();
         Runnable work = () -> {
             try {
-                entry.complete(observed(protocol, n, values, caller));
+                entry.complete(observed(asksCaller ? caller.making(protocol) : protocol, n, values));
             } catch (RuntimeException | Error e) {
                 entry.complete(
                         unknown("its fixed runs ended with " + e.getClass().getSimpleName()));
@@ -65,11 +68,8 @@ final class BehaviourHash {
         Thread thread = new Thread(null, work, "earshot-identity", STACK_BYTES);
         thread.setDaemon(true);
         thread.start();
-        Optional<Class<?>> needed = caller.initialising.stream()
-                .filter(type -> CodeIdentity.classes(protocol.type()).contains(type))
-                .findFirst();
         Optional<Map.Entry<String, String>> result =
-                caller.await(entry, patience, needed.isPresent() ? Duration.ofSeconds(BLOCKED_SECONDS) : patience);
+                caller.await(entry, needed.isPresent() ? Duration.ofSeconds(BLOCKED_SECONDS) : patience);
         thread.interrupt();
         return result.orElseGet(
                 () -> unknown(needed.or(() -> caller.initialising.stream().findFirst())
@@ -78,14 +78,13 @@ final class BehaviourHash {
                         .orElse("its fixed runs take more than " + patience.toSeconds() + " s")));
     }
 
-    private static Map.Entry<String, String> observed(
-            Protocol<?> protocol, int n, Class<?> values, WaitingCaller caller) {
+    private static Map.Entry<String, String> observed(Protocol<?> protocol, int n, Class<?> values) {
         // the value type may refuse all that is made up, and a generic algorithm does as well with numbers
         for (Class<?> tried : List.of(values, Integer.class)) {
-            BehaviourHash all = new BehaviourHash(protocol, n, tried, caller);
+            BehaviourHash all = new BehaviourHash(protocol, n, tried);
             int repeated = all.runs / 4;
             all.run(0, repeated);
-            BehaviourHash again = new BehaviourHash(protocol, n, tried, caller);
+            BehaviourHash again = new BehaviourHash(protocol, n, tried);
             again.run(0, repeated);
             if (!Arrays.equals(all.hashes, again.hashes)) {
                 return unknown("it is not deterministic");
@@ -114,7 +113,7 @@ final class BehaviourHash {
     private void run(int first, int end) {
         for (int number = first; number < end; number++) {
             hasher.allow(WORK / runs);
-            BehaviourRun<?> run = new BehaviourRun<>(protocol, types, n, new SplitMix64(number), hasher, caller);
+            BehaviourRun<?> run = new BehaviourRun<>(protocol, types, n, new SplitMix64(number), hasher);
             add(0, run.start());
             started |= run.hasStarted();
             int rounds = Math.max(

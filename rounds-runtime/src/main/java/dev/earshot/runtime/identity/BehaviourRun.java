@@ -49,7 +49,6 @@ final class BehaviourRun<P extends RoundProcess<?, ?>> {
     private final int running;
     private final SplitMix64 dice;
     private final ValueHasher hasher;
-    private final WaitingCaller caller;
     private final List<ProcessHost<P>> hosts = new ArrayList<>();
     private final List<Outbox.Outgoing<Object>> sent = new ArrayList<>();
     private final Mailbox.Incoming<Object> incoming;
@@ -60,14 +59,13 @@ final class BehaviourRun<P extends RoundProcess<?, ?>> {
     private int probesLeft;
     private boolean failedAssertion;
 
-    BehaviourRun(Protocol<P> protocol, Types types, int n, SplitMix64 dice, ValueHasher hasher, WaitingCaller caller) {
+    BehaviourRun(Protocol<P> protocol, Types types, int n, SplitMix64 dice, ValueHasher hasher) {
         this.protocol = protocol;
         this.types = types;
         this.n = n;
         this.running = n <= SMALL ? n : SAMPLE;
         this.dice = dice;
         this.hasher = hasher;
-        this.caller = caller;
         this.incoming = new Mailbox.Incoming<>(n);
         this.badRounds = 1 + dice.below(4);
     }
@@ -87,11 +85,11 @@ final class BehaviourRun<P extends RoundProcess<?, ?>> {
         long hash = 0;
         try {
             for (Object input : BehaviourInputs.of(types.input(), running, n, dice, () -> failedAssertion = true)) {
-                ProcessHost<P> host = caller.call(() -> protocol.host(
+                ProcessHost<P> host = protocol.host(
                         n,
                         Pid.of(hosts.size()),
                         number -> Pid.of(Math.floorMod(number, running)),
-                        (process, when) -> dice.oneIn(2)));
+                        (process, when) -> dice.oneIn(2));
                 host.init(input);
                 hash = SplitMix64.mix(hash, state(host));
                 hosts.add(host);

@@ -1,5 +1,7 @@
 package dev.earshot.runtime.identity;
 
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +29,13 @@ final class WaitingCaller {
                     .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                     .toList());
 
-    /** Calls the code for the thread of the runs, and returns or throws what the code does. */
-    <T> T call(Supplier<T> code) {
-        if (initialising.isEmpty()) {
-            return code.get();
-        }
+    /** The algorithm without its claims, whose processes are made by this thread while it {@linkplain #await waits}. */
+    <P extends RoundProcess<?, ?>> Protocol<P> making(Protocol<P> protocol) {
+        Supplier<P> maker = () -> call(protocol::make);
+        return Protocol.of(maker, spec -> {});
+    }
+
+    private <T> T call(Supplier<T> code) {
         FutureTask<T> request = new FutureTask<>(code::get);
         requests.add(request);
         try {
@@ -50,21 +54,18 @@ final class WaitingCaller {
     /**
      * Serves calls until the result is there. An interrupt does not end the wait, and stays pending.
      *
-     * @param patience the limit of the whole wait
-     * @param silence the limit of the wait for the next call
-     * @return empty if a limit is reached
+     * @return empty if the patience has run out
      */
-    <T> Optional<T> await(CompletableFuture<T> result, Duration patience, Duration silence) {
+    <T> Optional<T> await(CompletableFuture<T> result, Duration patience) {
         CompletableFuture<?> unused = result.thenRun(() -> requests.add(() -> {}));
         long end = System.nanoTime() + patience.toNanos();
         boolean wasInterrupted = false;
         for (long left = patience.toNanos(); left > 0 && !result.isDone(); left = end - System.nanoTime()) {
             try {
-                Runnable request = requests.poll(Math.min(left, silence.toNanos()), TimeUnit.NANOSECONDS);
-                if (request == null) {
-                    break;
+                Runnable request = requests.poll(left, TimeUnit.NANOSECONDS);
+                if (request != null) {
+                    request.run();
                 }
-                request.run();
             } catch (InterruptedException e) {
                 wasInterrupted = true;
             }

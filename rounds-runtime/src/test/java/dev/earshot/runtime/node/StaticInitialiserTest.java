@@ -41,11 +41,11 @@ class StaticInitialiserTest {
 
     /** While the member starts, it would read an offset of 0. */
     static final class Offsetting extends DecidingProcess<Integer, Integer> {
-        int value;
+        int value = NeededApplication.OFFSET;
 
         @Override
         protected void init(Integer input) {
-            value = input;
+            value += input;
         }
 
         @Override
@@ -56,7 +56,7 @@ class StaticInitialiserTest {
 
                 @Override
                 public void update(Mailbox<Integer> in) {
-                    decide(value + NeededApplication.OFFSET);
+                    decide(value);
                 }
             });
         }
@@ -95,7 +95,7 @@ class StaticInitialiserTest {
 
     @Tag("medium")
     @Test
-    void steps_that_need_the_initialised_class_are_not_hashed_and_the_member_says_why() {
+    void an_algorithm_that_needs_the_initialised_class_is_not_hashed_and_the_member_says_why() {
         try (Member<Integer, Integer> member = NeededApplication.MEMBER) {
             assertThat(member.propose(1, 7).toCompletableFuture().join()).isEqualTo(17);
         }
