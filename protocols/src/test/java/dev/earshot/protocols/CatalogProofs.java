@@ -86,6 +86,7 @@ final class CatalogProofs {
         assertThat(opinion.count(SecondOpinion.Outcome.CONTRADICTED))
                 .as("contradicted proofs")
                 .isZero();
+        assertThat(opinion.asked()).as("proofs that cvc5 was asked about").isPositive();
         OPINIONS.add(opinion);
     }
 

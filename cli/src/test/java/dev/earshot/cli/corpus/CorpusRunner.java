@@ -61,6 +61,12 @@ final class CorpusRunner implements AutoCloseable {
                 return known;
             }
         }
+        return answerAfresh(row);
+    }
+
+    /** Verifies the input even if an answer is stored, and stores the new answer. */
+    Answer answerAfresh(CorpusRow row) throws IOException, InterruptedException {
+        Path folder = folder(row);
         clear(folder);
         Answer answer;
         try (PrintStream log = new PrintStream(folder.resolve("output.txt").toFile(), UTF_8)) {
@@ -71,7 +77,7 @@ final class CorpusRunner implements AutoCloseable {
                 ExecutedCode.assertAmongInputs(process.initialisedClasses());
             }
             Path draft = Files.writeString(folder.resolve("answer.new"), answer.toString());
-            Files.move(draft, stored, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(draft, folder.resolve("answer.txt"), StandardCopyOption.ATOMIC_MOVE);
         }
         return answer;
     }

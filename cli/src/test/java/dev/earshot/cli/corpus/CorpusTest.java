@@ -66,7 +66,7 @@ class CorpusTest {
 
         try (CorpusRunner runner = new CorpusRunner(VerifierBuild.current(), CorpusRunner.RESULTS, Optional.empty())) {
             for (CorpusRow row : rows) {
-                faults.addAll(AnswerCheck.faults(row, runner.answer(row)));
+                faults.addAll(AnswerCheck.faults(row, runner.answerAfresh(row)));
                 if (row.input().startsWith(InputSource.REPORTED_BUGS)
                         && !StoredRuns.brokenClaims(runner.folder(row))
                                 .containsAll(row.right().falseClaims())) {

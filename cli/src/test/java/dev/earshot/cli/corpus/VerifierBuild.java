@@ -1,6 +1,5 @@
 package dev.earshot.cli.corpus;
 
-import dev.earshot.cli.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
  * The Earshot that answers: this checkout, or the jar of a release.
  *
  * @param column where the table has its answers
- * @param revision changes with its code, and not with other tests, documents or the table
+ * @param revision changes with its code, and not with tests, documents or the table
  */
 record VerifierBuild(String column, String classPath, String revision) {
     private static final Pattern VERIFIER_JAR = Pattern.compile("earshot-verifier-(\\d+\\.\\d+\\.\\d+)\\.jar");
@@ -28,15 +27,7 @@ record VerifierBuild(String column, String classPath, String revision) {
                 .filter(VerifierBuild::decidesAnswers)
                 .sorted()
                 .toList();
-        // a heavy pass for another JDK, other libraries or another runner must not rest on these answers
-        List<Path> others = List.of(
-                Path.of(System.getProperty("java.home"), "release"),
-                Repository.root().resolve("maven/parent/pom.xml"),
-                Repository.root().resolve("cli/src/test/java/dev/earshot/cli/corpus"));
-        return new VerifierBuild(
-                CorpusRow.TODAY,
-                classPath,
-                Fingerprint.of(Stream.concat(code.stream(), others.stream()).toList()));
+        return new VerifierBuild(CorpusRow.TODAY, classPath, Fingerprint.of(code));
     }
 
     /** @param jar the {@code earshot-cli.jar} of a release, with its folder {@code lib} beside it */

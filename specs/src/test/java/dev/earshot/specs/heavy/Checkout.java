@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ final class Checkout {
     private final String environment;
 
     /** Git's line for each path: the mode, the hash of the content, and the path. */
-    private final SortedMap<String, String> entries = new TreeMap<>();
+    private final Map<String, String> entries = new TreeMap<>();
 
     private final Map<PartInputs, String> keys = new ConcurrentHashMap<>();
 

@@ -85,6 +85,7 @@ final class Heavy {
         if (!Files.exists(list)) {
             Path draft = Path.of(list + ".new");
             ProcessBuilder lister = jvm(module, ROOT).inheritIO();
+            lister.command().add(1, "-XX:TieredStopAtLevel=1");
             lister.command().addAll(List.of("target/test-classes", draft.toString()));
             if (lister.start().waitFor() != 0 || Files.size(draft) == 0) {
                 throw new IOException("the heavy tests of " + module + " cannot be listed");
@@ -130,6 +131,8 @@ final class Heavy {
         ProcessBuilder jvm = new ProcessBuilder(command).directory(base.toFile());
         // a test then fails if it lacks a program, such as cvc5, and does not pass with fewer checks
         jvm.environment().put("CI", "true");
+        // with it, the scripts would test another archive than that of these sources
+        jvm.environment().remove("EARSHOT_ARCHIVE");
         return jvm;
     }
 }

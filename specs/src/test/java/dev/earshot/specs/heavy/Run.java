@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 /** Runs the stale parts, records their passes, and sums up. */
 final class Run {
     private static final int SHOWN_LINES = 200;
+    private static final int NAMED_PARTS = 20;
 
     private final Checkout checkout;
     private final Passes passes;
@@ -136,6 +137,9 @@ final class Run {
         });
         List<HeavyPart> stale =
                 parts.stream().filter(part -> !passes.holdsFor(part)).toList();
+        if (stale.size() <= NAMED_PARTS) {
+            stale.forEach(part -> out.println("STALE: " + part.name()));
+        }
         stale.stream()
                 .collect(groupingBy(HeavyPart::module, TreeMap::new, toList()))
                 .forEach((module, its) ->
