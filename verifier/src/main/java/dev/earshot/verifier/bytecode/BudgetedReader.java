@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,8 +15,12 @@ import org.jspecify.annotations.NullMarked;
 public final class BudgetedReader {
     private BudgetedReader() {}
 
-    /** Runs the checkpoint before each call that is read; what it throws ends the reading. The result has no system to be proved. */
-    public static Reading of(Protocol<?> protocol, Runnable checkpoint) {
-        return Reader.create().read(protocol, checkpoint);
+    /**
+     * Runs the checkpoint before each call that is read; what it throws ends the reading. The result has no system to be proved.
+     *
+     * @param told the names of the claims that are also read as they are evaluated on told results
+     */
+    public static Reading of(Protocol<?> protocol, Set<String> told, Runnable checkpoint) {
+        return Reader.create().read(protocol, told, checkpoint);
     }
 }

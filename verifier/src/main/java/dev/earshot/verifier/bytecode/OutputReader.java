@@ -124,6 +124,29 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                     .map(claim -> claim.map(term -> atSource(functions, term)))
                     .toList());
         }
+        return readAgainAtSource(holder);
+    }
+
+    /**
+     * The system, and as further claims what those of these names say of told results. Only an {@code output()} that the
+     * author has written needs them: {@code p.output().isEmpty() || p.done || p.tries < 40} is simply true of computed
+     * results, and so does not show that it compares {@code tries} with 40.
+     *
+     * @throws Unreadable if the claims cannot be read for told results
+     */
+    RoundSystem withToldClaims(RoundSystem system, Set<String> names) {
+        SequencePart holder = protocol.telling().holder();
+        if (DecidingProcess.class.isAssignableFrom(holder.type())) {
+            return system;
+        }
+        List<GuidedClaim> told = readAgainAtSource(holder)
+                .orElseThrow(() -> new Unreadable("a claim cannot be read where a result is told", "output"));
+        return system.with(told.stream()
+                .filter(claim -> names.contains(claim.name()) && OutputReading.isRedirected(claim))
+                .toList());
+    }
+
+    private Optional<List<GuidedClaim>> readAgainAtSource(SequencePart holder) {
         ClassFiles.Code output = machine.files.code(holder.type(), "output", DESCRIPTOR);
         machine.onCall = (called, arguments) -> called.equals(output) ? atSource(holder, arguments) : arguments;
         machine.model.onRead = this::noteRead;

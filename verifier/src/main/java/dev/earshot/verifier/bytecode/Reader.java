@@ -74,7 +74,8 @@ public final class Reader {
 
     /** Reads the algorithm and its claims. */
     public Reading read(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, Purpose.PROOF, machine -> {}, rule -> {}, Optional.empty()));
+        return DeepStack.call(
+                () -> reading(protocol, Purpose.PROOF, machine -> {}, rule -> {}, Optional.empty(), Set.of()));
     }
 
     /**
@@ -85,7 +86,8 @@ public final class Reader {
      */
     @Internal
     public Reading readWithRules(Protocol<?> protocol, Consumer<ClosingRule> rules, Consumer<OutputReading> output) {
-        return DeepStack.call(() -> reading(protocol, Purpose.PROOF, machine -> {}, rules, Optional.of(output)));
+        return DeepStack.call(
+                () -> reading(protocol, Purpose.PROOF, machine -> {}, rules, Optional.of(output), Set.of()));
     }
 
     /**
@@ -98,12 +100,13 @@ public final class Reader {
         return new SourceLines(roots).line(protocol.type(), place);
     }
 
-    Reading read(Protocol<?> protocol, Runnable checkpoint) {
+    Reading read(Protocol<?> protocol, Set<String> told, Runnable checkpoint) {
         Consumer<Machine> forExplorer = machine -> {
             machine.checkpoint = checkpoint;
             machine.doubtsFailures = true;
         };
-        return DeepStack.call(() -> reading(protocol, Purpose.EXPLORATION, forExplorer, rule -> {}, Optional.empty()));
+        return DeepStack.call(
+                () -> reading(protocol, Purpose.EXPLORATION, forExplorer, rule -> {}, Optional.empty(), told));
     }
 
     /**
@@ -111,8 +114,8 @@ public final class Reader {
      * each process.
      */
     public Reading readLate(Protocol<?> protocol) {
-        return DeepStack.call(
-                () -> reading(protocol, Purpose.PROOF_WITH_LATE_MESSAGES, machine -> {}, rule -> {}, Optional.empty()));
+        return DeepStack.call(() -> reading(
+                protocol, Purpose.PROOF_WITH_LATE_MESSAGES, machine -> {}, rule -> {}, Optional.empty(), Set.of()));
     }
 
     /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
@@ -133,7 +136,8 @@ public final class Reader {
             Purpose purpose,
             Consumer<Machine> setUp,
             Consumer<ClosingRule> rules,
-            Optional<Consumer<OutputReading>> outputs) {
+            Optional<Consumer<OutputReading>> outputs,
+            Set<String> told) {
         boolean isLate = purpose == Purpose.PROOF_WITH_LATE_MESSAGES;
         Refusals refusals = new Refusals(new SourceLines(roots), protocol.type());
         Optional<RoundSystem> read = Optional.empty();
@@ -155,6 +159,9 @@ public final class Reader {
                     .toList();
             if (outputs.isPresent() && refusals.all().isEmpty()) {
                 output = new OutputReader<>(protocol, machine).read(read.get());
+            }
+            if (!told.isEmpty() && refusals.all().isEmpty()) {
+                read = Optional.of(new OutputReader<>(protocol, machine).withToldClaims(read.get(), told));
             }
         } catch (Unreadable problem) {
             refuse(protocol, problem, refusals);

@@ -63,9 +63,8 @@ public final class ConditionFacts {
      * @param context whether also the round, the name of a process, or a coordinator
      * @param numbers whether it may tell processes by their numbers, or by their order
      * @param result whether it may ask for the output or the decision of a process
-     * @param round whether it may ask a process or the state for the round or the phase
      */
-    public record Reads(Set<String> fields, boolean context, boolean numbers, boolean result, boolean round) {}
+    public record Reads(Set<String> fields, boolean context, boolean numbers, boolean result) {}
 
     /** @param inputs what processes start with */
     public ConditionFacts(Protocol<?> protocol, List<?> inputs) {
@@ -115,7 +114,7 @@ public final class ConditionFacts {
         // the parts of a sequence are reached through code of the model
         if (reach.uses().contains(Known.Use.ANYTHING)
                 || ProtocolStructure.whole(protocol).isSequence()) {
-            return new Reads(fields, true, true, true, true);
+            return new Reads(fields, true, true, true);
         }
         fields.retainAll(reach.fieldsRead());
         return new Reads(
@@ -124,8 +123,7 @@ public final class ConditionFacts {
                         || reach.model().stream().anyMatch(ConditionFacts::isAboutHeardOfSets),
                 reach.uses().contains(Known.Use.NUMBER_OF_PROCESS)
                         || reach.iteration().byHashCodes().isPresent(),
-                reach.calls("output", CodeFacts.OUTPUT) || readsDecision(reach),
-                reach.calls("round", "()I") || reach.calls("phase", "()I"));
+                reach.calls("output", CodeFacts.OUTPUT) || readsDecision(reach));
     }
 
     private boolean readsDecision(Reach reach) {

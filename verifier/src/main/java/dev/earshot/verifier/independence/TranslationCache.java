@@ -171,6 +171,7 @@ public final class TranslationCache {
                 unread.isEmpty()
                         ? protocol
                         : protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !unread.contains(name))),
+                protocol.telling().mightHappen() ? protocol.telling().claimNames() : Set.of(),
                 checkpoint);
         CachedTranslation read = new CachedTranslation(
                 reading.read().map(TransitionSystem::model),

@@ -57,6 +57,19 @@ public record OutputReading(
         bypassed = List.copyOf(bypassed);
     }
 
+    /** Whether the formula reads a result at its {@link #SOURCE source}. */
+    public static boolean isRedirected(Term formula) {
+        Set<Function> read = Rewriting.functions(formula);
+        return read.contains(SOURCE) || read.contains(Tense.AFTER.of(SOURCE));
+    }
+
+    /** Whether the claim or one of its side conditions does. */
+    public static boolean isRedirected(GuidedClaim claim) {
+        return claim.at().stream()
+                .anyMatch(at -> isRedirected(at.formula())
+                        || at.defined().stream().anyMatch(each -> isRedirected(each.closed())));
+    }
+
     /** The state functions that decide whether a process has an output. */
     public Set<Function> deciding() {
         return present.stream()

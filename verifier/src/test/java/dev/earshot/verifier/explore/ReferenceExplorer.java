@@ -17,6 +17,8 @@ import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.specs.lockstep.ToldResults.ClaimInState;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import java.util.ArrayList;
@@ -50,7 +52,9 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         /** The initial state. */
         INITIAL_STATE,
         /** Not kept, but taken away: the order in which senders stand, of which every one is tried at each process. */
-        ANY_ORDER
+        ANY_ORDER,
+        /** Not kept, but looked at: who may be told the result, of which every choice is tried in each state. */
+        TOLD_RESULTS
     }
 
     /** A state: field values by process, and what else is kept; 0 or empty where it is not. Told apart by what it holds. */
@@ -460,7 +464,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
             if (claim instanceof Claim.OfPair<P> pair
                     && claim.kind() == Claim.Kind.STEP
                     && isAsked(claim, before.round() + 1)
-                    && !pair.claim().holds(before, now)) {
+                    && !(pair.claim().holds(before, now) && holdsIfTold(claim, before, now))) {
                 depths.merge(claim.name(), depth, Math::min);
             }
         }
@@ -480,15 +484,28 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
                 continue;
             }
             if (claim instanceof Claim.OfState<P> it) {
-                holds = it.claim().holds(now);
+                holds = it.claim().holds(now) && holdsIfTold(claim, now, now);
             } else if (claim instanceof Claim.OfPair<P> it && claim.kind() != Claim.Kind.STEP) {
                 place(state.initials(), 0, first);
-                holds = it.claim().holds(global(first, 0, (1 << n) - 1), now);
+                GlobalState<P> initial = global(first, 0, (1 << n) - 1);
+                holds = it.claim().holds(initial, now) && holdsIfTold(claim, initial, now);
             }
             if (holds == reachable) {
                 depths.merge(claim.name(), depth, Math::min);
             }
         }
+    }
+
+    private boolean holdsIfTold(Claim<P> claim, GlobalState<P> earlier, GlobalState<P> now) {
+        if (!keeps.contains(Keeps.TOLD_RESULTS) || claim.kind() == Claim.Kind.REACHABLE) {
+            return true;
+        }
+        ClaimInState<P> it = new ClaimInState<>(claim, earlier, now);
+        return setup.protocol()
+                .telling()
+                .results()
+                .breaking(it, ToldResults.choices(it))
+                .isEmpty();
     }
 
     /** The states reached. */

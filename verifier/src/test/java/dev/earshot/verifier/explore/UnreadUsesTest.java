@@ -209,7 +209,7 @@ class UnreadUsesTest {
     @Test
     void a_key_with_its_own_hash_code_is_refused() {
         for (Protocol<?> each : List.of(Protocol.of(Adds::new), Protocol.of(Distinguishes::new))) {
-            assertThat(BudgetedReader.of(each, () -> {}).refusals().toString())
+            assertThat(BudgetedReader.of(each, Set.of(), () -> {}).refusals().toString())
                     .contains("of values of Ballot, which has a custom hashCode; remove that hashCode");
             assertThat(Explorer.explore(each, ALONE)).isInstanceOf(Exploration.NotRefuted.class);
         }

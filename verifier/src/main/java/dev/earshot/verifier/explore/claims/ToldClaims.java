@@ -20,23 +20,28 @@ import org.jspecify.annotations.NullMarked;
  * The claims and goals of a search that are also checked on {@linkplain ToldResults told results}: those whose
  * instructions may read a result.
  *
- * <p>Telling changes no field, so it adds no states to the search. It treats all processes and all values alike, and a
- * claim reads no more of a told process than its instructions allow. So the reductions stay valid, but for
- * two cases of an {@code output()} that the author has written: {@link #areTraceable} and {@link #showTheirUseOfRounds}.
+ * <p>Telling changes no field, so it adds no states to the search. But a reduction must not merge states that these claims
+ * tell apart only once a process is told. Each kind of reduction sees told results in its own way:
+ *
+ * <ul>
+ *   <li>One that is tried by running the claims runs them on told results too.
+ *   <li>One that follows from instructions has all of them, whichever results there are.
+ *   <li>One that follows from the translation has these claims also as they read if a result is told.
+ *   <li>Two look at computed results only, and are not used where that matters: see {@link #areTraceable} and {@link
+ *       #readInitialState}.
+ * </ul>
  *
  * @param <P> the process
  */
 @NullMarked
 public final class ToldClaims<P extends RoundProcess<?, ?>> {
     private final Telling<P> telling;
-    private final ConditionFacts facts;
     private final int n;
     private final Map<String, Claim<P>> byName = new LinkedHashMap<>();
 
     /** Selects them among those of the setup. */
     public ToldClaims(Setup<P> setup, ConditionFacts facts) {
         this.telling = setup.protocol().telling();
-        this.facts = facts;
         this.n = setup.n();
         if (setup.tells()) {
             ToldResults<P> results = telling.results();
@@ -73,14 +78,10 @@ public final class ToldClaims<P extends RoundProcess<?, ?>> {
         return byName.isEmpty() || telling.results().isInPlace();
     }
 
-    /**
-     * Whether the translated claims show how these use the round. They need not where the author has written {@code
-     * output()}: {@code p.output().isEmpty() || p.done || g.round() < 6} is simply true of computed results.
-     */
-    public boolean showTheirUseOfRounds() {
-        return areTraceable()
-                || byName.values().stream()
-                        .noneMatch(claim -> facts.of(ToldResults.code(claim)).round());
+    /** Whether one of these claims looks back to the initial state, so that no two initial states may be merged. */
+    public boolean readInitialState() {
+        return byName.values().stream()
+                .anyMatch(claim -> claim instanceof Claim.OfPair<P> && claim.kind() != Claim.Kind.STEP);
     }
 
     /** What a search has left out of told results. */

@@ -121,10 +121,9 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         this.scale = scale;
 
         this.deadline = new Deadline(setup.options());
-        boolean readsPhases = seesPhases && forgets && new ToldClaims<>(setup, conditions).showTheirUseOfRounds();
-        this.refiner = new Refiner(setup, this.code, readsPhases, deadline);
+        this.refiner = new Refiner(setup, this.code, seesPhases && forgets, deadline);
         this.abstractions = new Abstractions<>(setup, this.code, conditions, refiner, scale);
-        this.classes = forgets && setup.origin().isEmpty();
+        this.classes = forgets && setup.origin().isEmpty() && !new ToldClaims<>(setup, conditions).readInitialState();
     }
 
     /** What is explored, with the real classes; a search may have run on copies of them. */
