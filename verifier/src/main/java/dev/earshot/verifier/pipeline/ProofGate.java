@@ -22,6 +22,7 @@ import java.util.Optional;
  *             an assumption that is shown without invariants rests on nothing;
  *         <li>no run that breaks the claim, or an invariant that it rests on;
  *         <li>for a termination claim with a start, a run that reaches that start;
+ *         <li>a proof of the claims that connect it with results: see {@link ResultPremises};
  *         <li>where results are told, a proof that it holds of those too: see {@link ResultVerdicts}.
  *       </ul>
  *   <li>Every row of {@link RequiredCheck} has a result, and none contradicts the proofs. A partial result suffices.

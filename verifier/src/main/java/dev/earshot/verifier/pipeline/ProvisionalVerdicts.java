@@ -86,6 +86,12 @@ record ProvisionalVerdicts(
                 others, proved, provedIfTold, openIfTold, excludesRuns, unexamined, notes.and(more), remarks);
     }
 
+    /** A copy with other verdicts, among which the claims of these names wait until a refuted one is mended. */
+    ProvisionalVerdicts with(List<ClaimReport> others, Set<String> waiting) {
+        return new ProvisionalVerdicts(
+                others, proved, provedIfTold, openIfTold, excludesRuns, Set.copyOf(waiting), notes, remarks);
+    }
+
     /** A copy in which the claims of these names are proved of told results, and these goals are open. */
     ProvisionalVerdicts withToldResults(List<String> names, List<GuidedClaim> open) {
         return new ProvisionalVerdicts(claims, proved, names, open, excludesRuns, unexamined, notes, remarks);

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.Consensus;
-import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.ToldResults;
@@ -9,7 +8,7 @@ import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.obligation.results.OutputComparisons;
+import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
 import dev.earshot.verifier.obligation.results.ResultProofs;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.transition.GuidedClaim;
@@ -31,7 +30,7 @@ final class ResultNotes {
     private final ObligationContext<?> context;
     private final Optional<OutputReading> output;
     private final Optional<ResultProofs> proofs;
-    private final ProvisionalVerdicts lockstep;
+    private final Optional<ClaimsOnOutputs> onOutputs;
     private final Set<String> proved;
     private final Telling<?> telling;
 
@@ -40,12 +39,12 @@ final class ResultNotes {
             ObligationContext<?> context,
             Optional<OutputReading> output,
             Optional<ResultProofs> proofs,
-            ProvisionalVerdicts lockstep,
+            Optional<ClaimsOnOutputs> onOutputs,
             Set<String> proved) {
         this.context = context;
         this.output = output;
         this.proofs = proofs;
-        this.lockstep = lockstep;
+        this.onOutputs = onOutputs;
         this.proved = proved;
         this.telling = context.protocol.telling();
     }
@@ -109,18 +108,16 @@ final class ResultNotes {
                 .toList();
     }
 
-    /** The proofs have one teller, which stands for all only if a run has a single result. */
+    /** The proofs have one teller. The claims of a test may lack the two by which that one stands for all. */
     private List<String> singleResultNote(List<? extends Claim<?>> claims, List<String> restated) {
-        Spec<?> spec = context.protocol.spec();
-        // the claims of a test may lack the two by which the class tells
-        List<String> missing = spec.agreesOnOutput()
-                ? names(spec.claims(), claim -> justifiesTelling(claim) && !proved.contains(claim.name()))
-                : List.of("agreement", "irrevocability");
+        if (context.protocol.spec().agreesOnOutput()) {
+            return List.of();
+        }
         List<String> resting =
                 names(claims, claim -> restated.contains(claim.name()) && !ToldResults.isUnaffected(claim));
         return note(resting, "is proved", "are proved").stream()
-                .filter(any -> !missing.isEmpty())
-                .map(it -> it + " of told results only given " + quoted(missing) + ", which this report does not prove")
+                .map(it -> it + " of told results only given \"agreement\", \"irrevocability\", which this report"
+                        + " does not prove")
                 .toList();
     }
 
@@ -148,34 +145,6 @@ final class ResultNotes {
                                 + " itself, since that decides what its engines do");
     }
 
-    /** With some claims selected, agreement may be proved without irrevocability. */
-    Optional<String> unverifiedNote() {
-        List<? extends Claim<?>> stated = context.protocol.spec().claims().stream()
-                .filter(ResultNotes::justifiesTelling)
-                .toList();
-        Optional<String> agreement = stated.stream()
-                .filter(claim -> claim.kind() != Claim.Kind.STEP && proved.contains(claim.name()))
-                .map(Claim::name)
-                .findFirst();
-        List<String> steps = stated.stream()
-                .filter(claim -> claim.kind() == Claim.Kind.STEP)
-                .map(Claim::name)
-                .toList();
-        return agreement
-                .filter(any -> context.protocol.spec().agreesOnOutput()
-                        && steps.stream().noneMatch(this::isVerified))
-                .map(name -> revocable(name) + "verify \"" + steps.get(0) + "\" as well");
-    }
-
-    private boolean isVerified(String claim) {
-        return lockstep.claims().stream().anyMatch(it -> it.name().equals(claim));
-    }
-
-    private static String revocable(String claim) {
-        return "\"" + claim
-                + "\" compares the outputs of one round, so results can still differ if an output changes; ";
-    }
-
     private Optional<String> liarsNote() {
         return telling.isStated() && !telling.isForbidden()
                 ? Optional.of("no result is told in spite of allowTelling(), since the assumptions let the liars change"
@@ -185,18 +154,20 @@ final class ResultNotes {
 
     /** The note on claims that compare outputs, unless they are those of {@link Consensus}. */
     private Optional<String> consensusNote() {
-        Optional<String> comparing = output.stream()
-                .flatMap(it -> OutputComparisons.of(it).stream())
+        Optional<String> comparing = onOutputs.stream()
+                .flatMap(it -> it.comparing().stream())
                 .filter(proved::contains)
                 .findFirst()
                 .or(this::implyingAgreement);
         if (comparing.isEmpty()) {
             return Optional.empty();
         }
-        if (!proofs.orElseThrow().claimsIrrevocability(this::isVerified)) {
-            return Optional.of(revocable(comparing.get()) + "claim Consensus.irrevocability() as well");
+        ClaimsOnOutputs stated = onOutputs.orElseThrow();
+        if (!stated.implyIrrevocability(proved::contains)) {
+            return Optional.of("\"" + comparing.get() + "\" compares the outputs of one round, so results can still"
+                    + " differ if an output changes; claim Consensus.irrevocability() as well");
         }
-        return !telling.isStated() && telling.areLiarsBounded() && proofs.get().claimsAgreement(proved::contains)
+        return !telling.isStated() && telling.areLiarsBounded() && stated.implyAgreement(proved::contains)
                 ? Optional.of("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
                         + " that lags is not told the result; add spec.allowTelling() to tell it, or"
                         + " spec.forbidTelling() to confirm that")
@@ -205,8 +176,9 @@ final class ResultNotes {
 
     /** A claim may compare outputs by way of something else, as "every output is the coordinator's value" does. */
     private Optional<String> implyingAgreement() {
-        return proofs.flatMap(it -> it.claimsOnOutputs().stream()
-                .filter(claim -> proved.contains(claim) && it.claimsAgreement(claim::equals))
+        return onOutputs.flatMap(it -> it.all().stream()
+                .map(GuidedClaim::name)
+                .filter(claim -> proved.contains(claim) && it.implyAgreement(claim::equals))
                 .findFirst());
     }
 
@@ -222,7 +194,11 @@ final class ResultNotes {
 
     /** All results are one output, so these two claims hold of told results if they hold of computed ones. */
     static boolean justifiesTelling(Claim<?> claim) {
-        return Consensus.agreement().getClass().isInstance(ToldResults.code(claim)) || isIrrevocability(claim);
+        return isAgreement(claim) || isIrrevocability(claim);
+    }
+
+    static boolean isAgreement(Claim<?> claim) {
+        return Consensus.agreement().getClass().isInstance(ToldResults.code(claim));
     }
 
     static boolean isIrrevocability(Claim<?> claim) {

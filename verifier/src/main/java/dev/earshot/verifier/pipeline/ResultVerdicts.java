@@ -10,6 +10,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
 import dev.earshot.verifier.obligation.results.ResultProofs;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.smt.Outcome;
@@ -44,7 +45,7 @@ final class ResultVerdicts {
     private final Telling<?> telling;
     private final Set<String> proved;
 
-    /** The proved claims, and those that are proved given the open invariants. All of the latter are given the same. */
+    /** The proved claims, and those that are proved given others. An open invariant is given in all of them. */
     private final Set<String> provedOrGiven;
 
     private final Optional<ResultProofs> proofs;
@@ -55,15 +56,20 @@ final class ResultVerdicts {
         this.context = context;
         this.lockstep = lockstep;
         this.telling = context.protocol.telling();
-        this.proved = claimsWith(lockstep, Verdict.Proved.class::isInstance);
-        this.provedOrGiven = claimsWith(lockstep, ProofGate::saysProved);
+        this.proved = claimsWith(lockstep.claims(), Verdict.Proved.class::isInstance);
+        this.provedOrGiven = claimsWith(lockstep.claims(), ProofGate::saysProved);
         this.proofs =
                 output.map(it -> new ResultProofs(context.system, it, provedOrGiven::contains, new StoredSolver()));
-        this.notes = new ResultNotes(context, output, proofs, lockstep, proved);
+        this.notes = new ResultNotes(
+                context,
+                output,
+                proofs,
+                output.map(it -> new ClaimsOnOutputs(context.system, it, new StoredSolver()::provesAtOnce)),
+                proved);
     }
 
-    private static Set<String> claimsWith(ProvisionalVerdicts verdicts, Predicate<Verdict> wanted) {
-        return verdicts.claims().stream()
+    static Set<String> claimsWith(List<ClaimReport> claims, Predicate<Verdict> wanted) {
+        return claims.stream()
                 .filter(claim -> wanted.test(claim.verdict()))
                 .map(ClaimReport::name)
                 .collect(Collectors.toSet());
@@ -82,13 +88,8 @@ final class ResultVerdicts {
         }
         ProvisionalVerdicts derived =
                 verdicts.telling.mightHappen() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
-        if (verdicts.proved.isEmpty()) {
-            // the notes qualify proofs, and there is none
-            return lockstep.with(derived.claims(), ReportNotes.NONE);
-        }
-        return derived.with(
-                derived.claims(),
-                ReportNotes.of(verdicts.notes.unverifiedNote().stream().toList()));
+        // the notes qualify proofs
+        return verdicts.proved.isEmpty() ? lockstep.with(derived.claims(), ReportNotes.NONE) : derived;
     }
 
     private ProvisionalVerdicts ofToldResults() {

@@ -110,7 +110,7 @@ final class SpecificationNotes {
                 - asked.terminations().size();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("only the selected claims and the invariants were verified, and not " + count
+                : Optional.of("only the selected claims and what they rest on were verified, and not " + count
                         + (count == 1 ? " other claim" : " others"));
     }
 }

@@ -12,6 +12,7 @@ import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ProofsToCheck;
@@ -19,6 +20,7 @@ import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
 import dev.earshot.verifier.session.VerificationScheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.TaskResultCache;
 import dev.earshot.verifier.transition.OutputReading;
@@ -91,9 +93,12 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             return reports.ofRefusedCode(reading);
         }
 
-        // 2. Add the proofs of a sequence's parts, and auxiliary invariants.
-        ProofModel<P> stated = ProofModel.of(
-                new ReadProtocol<>(protocol, reading, setup, results, scheduler), rules, asked, this::verifyPart);
+        // 2. Add what the claims rest on, the proofs of a sequence's parts, and auxiliary invariants.
+        ReadProtocol<P> subject = new ReadProtocol<>(protocol, reading, setup, results, scheduler);
+        ResultPremises premises = resultPremises(subject, output);
+        Set<String> selected =
+                asked.isEmpty() || areOthersGiven() ? asked : premises.addedTo(asked, subject.simplified());
+        ProofModel<P> stated = ProofModel.of(subject, rules, selected, this::verifyPart);
 
         CrossCheckRunner checks = new CrossCheckRunner(stated.subject());
         try {
@@ -105,9 +110,9 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             ProofAttempt<P> attempt = result.attempt();
 
             // 4. Derive a provisional verdict on each claim. Told results may need further invariants for that.
-            ProvisionalVerdicts provisional = derived(attempt, checks, output);
+            ProvisionalVerdicts provisional = derived(result, checks, premises, output);
             if (stages.inferForToldResults(attempt, provisional.openIfTold())) {
-                provisional = derived(attempt, checks, output);
+                provisional = derived(result, checks, premises, output);
                 // from stored lemmas an unfinished search would go on, and prove more than a cold verification
                 if (provisional.openIfTold().isEmpty()) {
                     stages.keepLemmas(attempt);
@@ -154,8 +159,12 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     }
 
     /** A part of a sequence gives users no results, so its verdicts are about lock-step runs alone. */
-    private ProvisionalVerdicts derived(ProofAttempt<P> attempt, CrossCheckRunner checks, List<OutputReading> output) {
-        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(attempt, checks, this::isReported);
+    private ProvisionalVerdicts derived(
+            ProofStages.Result<P> result,
+            CrossCheckRunner checks,
+            ResultPremises premises,
+            List<OutputReading> output) {
+        ProvisionalVerdicts ofLockstep = ProvisionalVerdicts.of(result.attempt(), checks, this::isReported);
         return isPart
                 ? ofLockstep
                 : scheduler
@@ -163,9 +172,22 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                         .during(
                                 Attempt.Stage.TOLD_RESULTS,
                                 () -> ResultVerdicts.of(
-                                        attempt.proofs().context(),
+                                        result.attempt().proofs().context(),
                                         output.stream().findFirst(),
-                                        ofLockstep));
+                                        premises.appliedTo(
+                                                ofLockstep, result.model().falseInvariants())));
+    }
+
+    private ResultPremises resultPremises(ReadProtocol<P> subject, List<OutputReading> output) {
+        Prover prover = scheduler.prover(setup.options().proving(), Attempt.Stage.TOLD_RESULTS);
+        return new ResultPremises(
+                protocol,
+                output.stream()
+                        .findFirst()
+                        .map(it -> new ClaimsOnOutputs(
+                                subject.simplified(),
+                                it,
+                                sequent -> prover.glance(sequent) instanceof Outcome.Proved)));
     }
 
     /** Reads the code, and loads the solver meanwhile. */

@@ -117,7 +117,7 @@ class AskedTest {
         assertThat(report.claims()).extracting(ClaimReport::name).containsExactly("values are inputs", "values sink");
         assertThat(report.claims()).allMatch(claim -> claim.verdict() instanceof Verdict.Proved);
         assertThat(report.notes())
-                .contains("only the selected claims and the invariants were verified, and not 2" + " others");
+                .contains("only the selected claims and what they rest on were verified, and not 2" + " others");
         assertThat(report.exitCode()).isZero();
         assertThatThrownBy(() -> verified(ToyBudget.options(), Set.of("values rise")))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -25,7 +25,6 @@ import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.ClosingSentence;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -616,17 +615,6 @@ class ResultVerdictsTest {
         }
     }
 
-    @Test
-    void so_does_agreement_that_is_selected_without_irrevocability() {
-        Protocol<Announcer> protocol = Protocol.of(Announcer::new, spec -> {
-            spec.invariant("agreement", Consensus.agreement());
-            spec.step("stays", Consensus.irrevocability());
-        });
-
-        assertThat(notes(ToyBudget.verifier().verify(protocol, Set.of("agreement"))))
-                .contains(REVOCABLE.replace("claim Consensus.irrevocability()", "verify \"stays\""));
-    }
-
     private static void claimConsensusInOtherWords(Spec<ToyPriceVote> spec) {
         ToyPriceVote.claimQuorum(spec);
         spec.property("agreement", g -> g.distinct(p -> p.decided() ? p.decision() : null) <= 1);
@@ -724,17 +712,7 @@ class ResultVerdictsTest {
     }
 
     @Test
-    void a_proof_of_told_results_names_the_agreement_that_is_not_selected() {
-        Report report = ToyBudget.verifier().verify(ToyWitnessVote.assuming(spec -> {}), Set.of("irrevocability"));
-
-        assertThat(notes(report))
-                .contains(
-                        "\"nobody decides false\" is proved of told results only given \"agreement\", which this report"
-                                + " does not prove");
-    }
-
-    @Test
-    void it_does_so_too_if_only_the_class_claims_agreement() {
+    void a_proof_of_told_results_names_the_agreement_that_only_the_class_claims() {
         Report report =
                 verify(Protocol.of(Shopper::new, spec -> spec.invariant("no two", g -> g.none(p -> p.decided(2)))));
 

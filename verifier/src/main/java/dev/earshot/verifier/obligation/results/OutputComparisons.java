@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Finds the claims that compare the outputs of different processes in one state. Results are first outputs, which come
  * from different states, so such a claim says nothing of them if outputs can change.
  */
-public final class OutputComparisons {
+final class OutputComparisons {
     /** The functions by which a claim sees that a process has an output. */
     private final Set<Function> witnesses;
 
@@ -32,7 +32,7 @@ public final class OutputComparisons {
     }
 
     /** Their names, the properties before the invariants that serve them. */
-    public static List<String> of(OutputReading output) {
+    static List<String> of(OutputReading output) {
         OutputComparisons now = new OutputComparisons(output, Tense.NOW);
         OutputComparisons after = new OutputComparisons(output, Tense.AFTER);
         return output.claims().stream()

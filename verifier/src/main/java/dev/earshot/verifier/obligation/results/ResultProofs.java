@@ -138,8 +138,8 @@ public final class ResultProofs {
         return named(output.redirected(), claim)
                 .flatMap(it -> it.at().stream())
                 .map(At::formula)
-                .anyMatch(formula ->
-                        isRedirected(formula) && !Collections.disjoint(Rewriting.functions(formula), changing));
+                .anyMatch(formula -> OutputReading.isRedirected(formula)
+                        && !Collections.disjoint(Rewriting.functions(formula), changing));
     }
 
     /**
@@ -225,7 +225,7 @@ public final class ResultProofs {
     }
 
     private void add(List<Obligation> all, GuidedClaim claim, int round, Term own, Term told) {
-        if (isRedirected(told)) {
+        if (OutputReading.isRedirected(told)) {
             all.add(new Obligation(claim, round, own, view.of(told, round)));
         }
     }
@@ -236,11 +236,6 @@ public final class ResultProofs {
                 .map(Definedness::closed)
                 .filter(condition -> !Tautology.isFound(condition, CASES))
                 .toList());
-    }
-
-    private static boolean isRedirected(Term formula) {
-        var functions = Rewriting.functions(formula);
-        return functions.contains(OutputReading.SOURCE) || functions.contains(Tense.AFTER.of(OutputReading.SOURCE));
     }
 
     private static Stream<GuidedClaim> named(List<GuidedClaim> claims, String name) {
@@ -275,40 +270,5 @@ public final class ResultProofs {
         return it.isOfStep()
                 ? corollaries.holdsAcross(it.round(), given, goal)
                 : corollaries.holdsAt(it.round(), given, goal);
-    }
-
-    /** Whether the step claims of these names say that no output changes, in whichever words. */
-    public boolean claimsIrrevocability(Predicate<String> names) {
-        return output.irrevocability()
-                .filter(goal -> follows(goal, round -> output.stated(round, names, Kind.STEP)))
-                .isPresent();
-    }
-
-    /** Whether the claims of these names say that all outputs are equal, in whichever words. */
-    public boolean claimsAgreement(Predicate<String> names) {
-        return output.agreement()
-                .filter(goal -> follows(goal, round -> output.stated(round, names, Kind.INVARIANT, Kind.PROPERTY)))
-                .isPresent();
-    }
-
-    /** The names of the claims that read an output. */
-    public List<String> claimsOnOutputs() {
-        return output.claims().stream()
-                .filter(claim -> claim.at().stream()
-                        .anyMatch(at -> !Collections.disjoint(Rewriting.functions(at.formula()), output.functions())))
-                .map(GuidedClaim::name)
-                .toList();
-    }
-
-    private boolean follows(GuidedClaim goal, IntFunction<List<Labelled>> claims) {
-        return goal.at().stream().allMatch(at -> {
-            List<Labelled> stated = claims.apply(at.round());
-            List<Labelled> known = new ArrayList<>(premises.constants());
-            known.addAll(stated);
-            return at.formula().equals(Literal.TRUE)
-                    || (!stated.isEmpty()
-                            && solver.provesAtOnce(
-                                    new Sequent(goal.name(), known, new Labelled(goal.name(), at.formula()))));
-        });
     }
 }
