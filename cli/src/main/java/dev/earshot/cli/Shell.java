@@ -14,6 +14,8 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.itf.MalformedFileException;
+import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.verifier.bytecode.classes.UnreadableProtocolException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.PrintStream;
 import java.util.Optional;
@@ -63,7 +65,7 @@ public final class Shell {
             return dispatch(console, prepare, line.parseArgs(args)).code();
         } catch (ParameterException e) {
             return refuse(console, explain(e));
-        } catch (CompilationException e) {
+        } catch (CompilationException | UnreadableProtocolException e) {
             console.err().println(Screen.printable(e.getMessage()));
             return Exit.BAD_INPUT.code();
         } catch (BadExperimentException e) {
@@ -79,6 +81,10 @@ public final class Shell {
             if (OutOfMemoryReport.caused(e)) {
                 console.err().println(OutOfMemoryReport.ERROR);
                 return Exit.BAD_INPUT.code();
+            }
+            Optional<UnlinkedCodeError> unlinked = UnlinkedCodeError.ofClassPath(e);
+            if (unlinked.isPresent()) {
+                return refuse(console, unlinked.get().getMessage());
             }
             Throwable thrown = ClassPath.original(e);
             String message = ProtocolException.message(thrown);

@@ -143,6 +143,7 @@ public final class ProposeCommand extends Question {
                 return ran.disagreed(results.different);
             }
             return tally.failure()
+                    .map(RunCommand::ofAlgorithm)
                     .map(failure -> ran.undefined(failure, arguments -> file.command(console, group, arguments)))
                     .orElseGet(() -> ran.unrefuted(Optional.empty(), Optional.empty()));
         } catch (IllegalArgumentException e) {

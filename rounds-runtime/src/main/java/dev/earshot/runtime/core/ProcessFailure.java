@@ -2,6 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.StepException;
 import java.util.Optional;
 
@@ -11,26 +12,27 @@ import java.util.Optional;
 public final class ProcessFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final String POLICY = "timeout";
+    private static final String LINKING = "linking";
 
     private final boolean inLockstep;
     private final RefusedException refusal;
 
     private ProcessFailure(String message, String operation, Throwable cause) {
         super(message, cause);
-        // that memory ran out says nothing of another run
-        this.inLockstep =
-                (operation.equals("send") || operation.equals("update")) && !(cause instanceof OutOfMemoryError);
+        // that memory ran out or a class is missing says nothing of another run
+        boolean ofMachine = cause instanceof OutOfMemoryError || operation.equals(LINKING);
+        this.inLockstep = (operation.equals("send") || operation.equals("update")) && !ofMachine;
         boolean policy = operation.equals(POLICY);
         if (policy && cause instanceof RefusedException refused) {
             this.refusal = refused;
         } else {
-            this.refusal = policy || cause instanceof OutOfMemoryError ? new RefusedException(message) : null;
+            this.refusal = policy || ofMachine ? new RefusedException(message) : null;
         }
     }
 
     /**
-     * The reason to refuse the run if the algorithm is not to blame: the timeout policy failed, or memory ran out.
-     * Empty otherwise.
+     * The reason to refuse the run if the algorithm is not to blame: the timeout policy failed, memory ran out, or a
+     * class could not be loaded. Empty otherwise.
      */
     public Optional<RefusedException> refusal() {
         return Optional.ofNullable(refusal);
@@ -59,27 +61,35 @@ public final class ProcessFailure extends RuntimeException {
 
     /** The code of the algorithm threw while a process was made. */
     public static ProcessFailure ofConstructor(ProcessContext<?> context, Throwable cause) {
-        return new ProcessFailure(
-                "the constructor or rounds() of " + context.protocol.name() + " threw at " + context.self + " "
-                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + LinkageErrorAdvice.advice(cause),
+        return ofAlgorithm(
+                "the constructor or rounds() of " + context.protocol.name() + " threw at " + context.self + " ",
                 "constructor",
                 cause);
     }
 
     /** A failure reported by a process in another JVM. */
     public static ProcessFailure reported(String message, boolean inLockstep) {
+        if (message.startsWith(UnlinkedCodeError.HEADING)) {
+            return new ProcessFailure(message, LINKING, null);
+        }
         return new ProcessFailure(message, inLockstep ? "update" : "", null);
     }
 
     static ProcessFailure of(ProcessContext<?> context, String operation, int round, Throwable cause) {
-        return new ProcessFailure(
+        return ofAlgorithm(
                 context.protocol.name() + "." + context.protocol.roundName(round) + "." + operation + " of "
                         + context.self
-                        + " " + StepException.when(operation, round) + " threw "
-                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + LinkageErrorAdvice.advice(cause),
+                        + " " + StepException.when(operation, round) + " threw ",
                 operation,
                 cause);
+    }
+
+    private static ProcessFailure ofAlgorithm(String where, String operation, Throwable cause) {
+        return UnlinkedCodeError.of(cause)
+                .map(error -> new ProcessFailure(error.getMessage(), LINKING, cause))
+                .orElseGet(() -> new ProcessFailure(
+                        where + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause),
+                        operation,
+                        cause));
     }
 }

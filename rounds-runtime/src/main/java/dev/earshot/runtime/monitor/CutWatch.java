@@ -16,6 +16,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -422,12 +423,16 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     /** Whatever was thrown, it must not stop the run that is watched. */
     private void end(Throwable e) {
-        thrown = e instanceof ProtocolException claim
-                ? claim
-                : new ProtocolException(
-                        "the watch of " + protocol.name() + " ended after " + cut.round() + " rounds: it threw "
-                                + e.getClass().getSimpleName() + ": " + ProtocolException.message(e),
-                        e);
+        if (e instanceof ProtocolException claim) {
+            thrown = claim;
+        } else if (e instanceof UnlinkedCodeError) {
+            thrown = new ProtocolException(e.getMessage(), e);
+        } else {
+            thrown = new ProtocolException(
+                    "the watch of " + protocol.name() + " ended after " + cut.round() + " rounds: it threw "
+                            + e.getClass().getSimpleName() + ": " + ProtocolException.message(e),
+                    e);
+        }
         over = true;
     }
 

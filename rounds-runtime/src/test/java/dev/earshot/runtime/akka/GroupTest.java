@@ -631,8 +631,16 @@ class GroupTest {
                     assertThat(await(bad).of(Pid.of(0)).failure().get().getCause())
                             .isInstanceOf(Thrower.KINDS.get(kind));
                     String where = Thrower.PLACES.get(place);
-                    if (Thrower.KINDS.get(kind) != OutOfMemoryError.class
-                            && (where.equals("send") || where.equals("update"))) {
+                    boolean ofMachine = Thrower.KINDS.get(kind) == OutOfMemoryError.class
+                            || Thrower.KINDS.get(kind) == NoClassDefFoundError.class;
+                    assertThat(await(bad)
+                                    .of(Pid.of(0))
+                                    .failure()
+                                    .get()
+                                    .refusal()
+                                    .isPresent())
+                            .isEqualTo(ofMachine);
+                    if (!ofMachine && (where.equals("send") || where.equals("update"))) {
                         assertThat(Trace.execute(
                                                 thrower,
                                                 await(bad)

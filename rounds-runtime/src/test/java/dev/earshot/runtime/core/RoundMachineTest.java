@@ -25,6 +25,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.toy.ToyFloodMin;
@@ -548,22 +549,24 @@ class RoundMachineTest {
 
                 String where = Thrower.PLACES.get(place);
                 assertThat(effects).endsWith(new Ended(End.FAILED));
-                assertThat(effects.get(effects.size() - 2))
-                        .isInstanceOfSatisfying(
-                                Effect.Failed.class,
-                                failed -> assertThat(failed.failure())
-                                        .hasMessage("Thrower.Step." + where + " of p0 "
-                                                + StepException.when(where, where.equals("output") ? 1 : 0)
-                                                + " threw "
-                                                + failed.failure()
-                                                        .getCause()
-                                                        .getClass()
-                                                        .getSimpleName()
-                                                + ": thrown by a test"));
-                assertThat(((Effect.Failed) effects.get(effects.size() - 2))
-                                .failure()
-                                .getCause())
-                        .isInstanceOf(Thrower.KINDS.get(kind));
+                ProcessFailure failure = ((Effect.Failed) effects.get(effects.size() - 2)).failure();
+                Class<? extends Throwable> thrown = Thrower.KINDS.get(kind);
+                if (thrown == NoClassDefFoundError.class) {
+                    assertThat(failure)
+                            .hasMessage(UnlinkedCodeError.of(failure.getCause())
+                                    .orElseThrow()
+                                    .getMessage());
+                    assertThat(ProcessFailure.reported(failure.getMessage(), false)
+                                    .refusal())
+                            .as("in another JVM")
+                            .isPresent();
+                } else {
+                    assertThat(failure)
+                            .hasMessage("Thrower.Step." + where + " of p0 "
+                                    + StepException.when(where, where.equals("output") ? 1 : 0) + " threw "
+                                    + thrown.getSimpleName() + ": thrown by a test");
+                }
+                assertThat(failure.getCause()).isInstanceOf(thrown);
                 assertThat(machine.machine().hasEnded()).isTrue();
             }
         }

@@ -85,7 +85,16 @@ public class ClassPathLoader extends URLClassLoader {
         CodeSource source = place == null
                 ? Class.forName(name, false, getParent()).getProtectionDomain().getCodeSource()
                 : new CodeSource(url(place), (CodeSigner[]) null);
-        return defineClass(name, bytes, 0, bytes.length, source);
+        try {
+            return defineClass(name, bytes, 0, bytes.length, source);
+        } catch (UnsupportedClassVersionError e) {
+            throw e;
+        } catch (ClassFormatError e) {
+            // the JVM does not always say which file is damaged
+            ClassFormatError named = new ClassFormatError(fileOf(name) + ": " + e.getMessage());
+            named.addSuppressed(e);
+            throw named;
+        }
     }
 
     /**

@@ -1,10 +1,12 @@
 package dev.earshot.specs.loading;
 
 import dev.earshot.specs.ProtocolException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,35 +22,44 @@ public final class LinkageErrorAdvice {
     private LinkageErrorAdvice() {}
 
     /**
-     * The message for the user, if the throwable or one of its causes comes from a stale class file.
+     * The message for the user, if the throwable or one of its causes comes from a stale class file or a missing one.
      *
      * @param subject what does not link, as in {@code class demo.Vote}
      */
     public static Optional<String> explain(String subject, Throwable thrown) {
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
+        for (Throwable cause : causes(thrown)) {
             if (isStale(cause)) {
                 String error = cause.toString().lines().findFirst().orElse("");
                 return Optional.of(subject + " was compiled against another version of Earshot or of a class that it"
                         + " uses (" + error + "); compile it again");
             }
-            cause = cause.getCause();
+            if (cause instanceof ClassNotFoundException) {
+                return Optional.of(subject + " needs the class " + cause.getMessage() + ", which is missing; put its"
+                        + " jar or folder on --classpath, or among the dependencies of the build");
+            }
         }
         return Optional.empty();
+    }
+
+    /** The throwable, and then its causes. */
+    static List<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .toList();
     }
 
     /**
      * The result of code that loads or runs a user's class.
      *
-     * @throws ProtocolException if a class file is stale
+     * @throws ProtocolException if a class file is stale or missing
      */
     public static <T> T linked(String subject, Supplier<T> use) {
         try {
             return use.get();
         } catch (LinkageError | TypeNotPresentException | ProtocolException e) {
-            Optional<String> stale = explain(subject, e);
-            if (stale.isPresent()) {
-                throw new ProtocolException(stale.get(), e);
+            Optional<String> advice = explain(subject, e);
+            if (advice.isPresent()) {
+                throw new ProtocolException(advice.get(), e);
             }
             throw e;
         }

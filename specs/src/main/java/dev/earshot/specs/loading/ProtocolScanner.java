@@ -96,7 +96,8 @@ public final class ProtocolScanner {
                     ? Optional.of(new Found(
                             name,
                             Kind.UNLOADABLE,
-                            LinkageErrorAdvice.explain("it", e).orElse("it cannot be loaded: " + e)))
+                            "it cannot be loaded: "
+                                    + LinkageErrorAdvice.explain("it", e).orElse(e.toString())))
                     : Optional.empty();
         }
     }

@@ -2,7 +2,6 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
 
 /** The code of a round threw: an operation was not defined where it was used. */
 public final class StepException extends RuntimeException {
@@ -15,8 +14,7 @@ public final class StepException extends RuntimeException {
     StepException(String protocol, String roundName, String operation, Pid process, int round, Throwable cause) {
         super(
                 protocol + "." + roundName + "." + operation + " of " + process + " " + when(operation, round)
-                        + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
-                        + LinkageErrorAdvice.advice(cause),
+                        + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause),
                 cause);
         this.process = process;
         this.round = round;

@@ -2,19 +2,25 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 
 /** Separates failures of the JVM from throwables of any kind that an author's code causes. */
 public final class Thrown {
     private Thrown() {}
 
     /**
-     * Rethrows errors that say nothing about the code that ran: out of memory, or a broken JVM. A stack overflow counts
-     * as the code's own fault.
+     * Rethrows errors that say nothing about the code that ran: out of memory, a broken JVM, or a class that it
+     * cannot load. A stack overflow counts as the code's own fault.
+     *
+     * @throws UnlinkedCodeError if a class cannot be loaded, linked or initialised
      */
     public static void refuseOfMachine(Throwable thrown) {
         if (thrown instanceof VirtualMachineError error && !(error instanceof StackOverflowError)) {
             throw error;
         }
+        UnlinkedCodeError.of(thrown).ifPresent(error -> {
+            throw error;
+        });
     }
 
     /** Its class and message in one line, with advice if a class file is stale. */

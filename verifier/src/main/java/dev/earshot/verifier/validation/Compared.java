@@ -2,6 +2,7 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.values.Uncopyable;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Rewriting;
@@ -179,9 +180,8 @@ final class Compared {
         try {
             code.run();
             return null;
-        } catch (OutOfMemoryError e) {
-            throw e;
         } catch (Throwable e) {
+            Thrown.refuseOfMachine(e);
             return e;
         }
     }

@@ -12,6 +12,7 @@ import dev.earshot.cli.ui.worker.WorkerChannel.Failed;
 import dev.earshot.cli.ui.worker.WorkerChannel.Message;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.itf.MalformedFileException;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.FileDescriptor;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -141,6 +143,10 @@ public final class WorkbenchWorker {
                             + (Runtime.getRuntime().maxMemory() >> 20)
                             + " MiB; if it needs more, start with EARSHOT_JAVA_OPTS=-Xmx<size>",
                     true);
+        }
+        Optional<UnlinkedCodeError> unlinked = UnlinkedCodeError.ofClassPath(e);
+        if (unlinked.isPresent()) {
+            return new Failed(String.valueOf(unlinked.get().getMessage()), true);
         }
         Throwable thrown = ClassPath.original(e);
         String place = place(thrown.getStackTrace());

@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.Reading;
@@ -73,7 +74,7 @@ final class CopyValidation<P extends RoundProcess<?, ?>> {
                 return reading.read()
                         .map(any -> comparisons.apply(new CopyValidation<>(protocol, reading, loaded.probes(), like)))
                         .filter(any -> !loaded.probes().isOutOfFuel());
-            } catch (ProtocolException | ExceptionInInitializerError e) {
+            } catch (ProtocolException | ExceptionInInitializerError | UnlinkedCodeError e) {
                 return Optional.empty();
             } catch (RuntimeException | Error e) {
                 if (loaded.probes().isOutOfFuel()) {
