@@ -69,18 +69,20 @@ class ArchitectureTest {
                     "picocli..",
                     "com.fasterxml.jackson.core..",
                     "com.sun.net.httpserver..",
+                    "com.sun.source..",
+                    "javax.lang.model.element",
                     "javax.net.ssl..",
                     "javax.tools",
                     "jdk.net",
                     "io.netty..");
 
     @ArchTest
-    static final ArchRule only_one_class_needs_a_compiler = noClasses()
+    static final ArchRule only_two_classes_need_a_compiler = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.InMemoryJavac.*")
+            .haveNameNotMatching(".*\\.(InMemoryJavac|SourceOutline).*")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("javax.tools");
+            .resideInAnyPackage("javax.tools", "javax.lang.model..", "com.sun.source..");
 
     @ArchTest
     static final ArchRule only_the_port_for_redis_clients_sees_netty = noClasses()

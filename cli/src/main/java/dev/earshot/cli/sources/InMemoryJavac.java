@@ -1,12 +1,15 @@
 package dev.earshot.cli.sources;
 
+import com.sun.source.util.JavacTask;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.verifier.inference.PluginFreeFileManager;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
-import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -27,8 +31,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/** Runs javac on a {@link SourcePath}. Only this class needs the JDK's compiler modules. */
-final class InMemoryJavac extends ForwardingJavaFileManager<StandardJavaFileManager> {
+/** Runs javac on a {@link SourcePath}. Only this class and its outlines need the JDK's compiler modules. */
+final class InMemoryJavac extends PluginFreeFileManager {
     /** The newest class files on which the verifier is tested. */
     private static final int NEWEST_RELEASE = 25;
 
@@ -70,9 +74,10 @@ final class InMemoryJavac extends ForwardingJavaFileManager<StandardJavaFileMana
         if (Runtime.version().feature() > NEWEST_RELEASE) {
             options.addAll(List.of("--release", String.valueOf(NEWEST_RELEASE)));
         }
-        List<Input> units = sources.compilationUnits().stream()
-                .map(file -> new Input(file, file.className()))
-                .toList();
+        List<Input> units = new CompilationUnits(sources, file -> outline(javac, file))
+                .choose().stream()
+                        .map(file -> new Input(file, file.className()))
+                        .toList();
         StringWriter diagnostics = new StringWriter();
         boolean isCompiled;
         try {
@@ -88,6 +93,21 @@ final class InMemoryJavac extends ForwardingJavaFileManager<StandardJavaFileMana
                     .lines()
                     .filter(STACK_FRAME.asMatchPredicate().negate())
                     .collect(Collectors.joining("\n")));
+        }
+    }
+
+    private SourceOutline outline(JavaCompiler javac, SourceFile file) {
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
+        List<Input> unit = List.of(new Input(file, file.className()));
+        JavacTask task =
+                (JavacTask) javac.getTask(Writer.nullWriter(), this, diagnostics, List.of("-proc:none"), null, unit);
+        try {
+            return new SourceOutline(
+                    task.parse(),
+                    diagnostics.getDiagnostics().stream().anyMatch(it -> it.getKind() == Diagnostic.Kind.ERROR));
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // it is unreadable or nested too deeply, which is reported if it is compiled
+            return new SourceOutline(List.of(), true);
         }
     }
 

@@ -22,7 +22,10 @@ public record SourceFile(Path path, String text, Optional<String> problem) {
 
     private static final int MAX_BYTES = 4 << 20;
     private static final String GAP = "(?:\\s++|//[^\\r\\n]*+|/\\*(?s:.*?)\\*/)";
-    private static final Pattern PACKAGE = Pattern.compile(GAP + "*+package" + GAP + "++([^;]++);");
+    private static final Pattern PACKAGE = Pattern.compile(GAP + "*+package" + GAP + "++((?:" + GAP + "|[^;])++);");
+
+    /** A Unicode escape, or two backslashes, the second of which begins none (JLS 3.3). */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u++(\\p{XDigit}{4}))");
 
     /** Whether an argument has the form of a source file's name. */
     public static boolean isNamedBy(String argument) {
@@ -49,9 +52,24 @@ public record SourceFile(Path path, String text, Optional<String> problem) {
         }
     }
 
-    /** The declared package; empty for the unnamed one. */
+    /** The text as the compiler's lexer sees it: each Unicode escape is replaced by its character. */
+    String unescapedText() {
+        if (!text.contains("\\u")) {
+            return text;
+        }
+        return ESCAPE.matcher(text)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) == null
+                                ? escape.group()
+                                : Character.toString(Integer.parseInt(escape.group(1), 16))));
+    }
+
+    /**
+     * The declared package; empty for the unnamed one. Only comments can precede it in the file of a class, so a command
+     * whose classes are cached need not load the compiler for it.
+     */
     public String packageName() {
-        Matcher declaration = PACKAGE.matcher(text);
+        Matcher declaration = PACKAGE.matcher(unescapedText());
         return declaration.lookingAt() ? declaration.group(1).replaceAll(GAP, "") : "";
     }
 

@@ -4,12 +4,10 @@ import dev.earshot.cli.console.InputException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,32 +28,8 @@ final class SourcePath {
         this.moreRoots = moreRoots;
     }
 
-    /**
-     * The named files, and the specifications of their classes that have files of their own. Nothing may refer to such a
-     * file, and its claims would then be left out without a word.
-     */
-    List<SourceFile> compilationUnits() {
-        Map<Path, SourceFile> units = new LinkedHashMap<>();
-        for (SourceFile file : named) {
-            units.put(file.path(), file);
-            for (SourceFile sibling : inPackage(file.packageName())) {
-                if (sibling.simpleName().equals(file.simpleName())
-                        && sibling.problem().isPresent()) {
-                    units.put(file.path(), sibling);
-                } else if (specifies(sibling, file.simpleName())) {
-                    units.put(sibling.path(), sibling);
-                }
-            }
-        }
-        return List.copyOf(units.values());
-    }
-
-    private static boolean specifies(SourceFile file, String process) {
-        String name = Pattern.quote(process) + "\\b";
-        return Pattern.compile("\\bSpecification\\s*<\\s*" + name)
-                        .matcher(file.text())
-                        .find()
-                && !Pattern.compile("\\bclass\\s+" + name).matcher(file.text()).find();
+    List<SourceFile> named() {
+        return named;
     }
 
     /** The files of a package, one for each name. */

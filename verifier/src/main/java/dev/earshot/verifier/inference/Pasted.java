@@ -8,13 +8,14 @@ import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Access;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.net.URI;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
@@ -100,27 +102,21 @@ public final class Pasted implements AutoCloseable {
                 + String.join("\n", statements) + "\n} }\n";
     }
 
-    private void compile(Path source) {
+    private void compile(Path source) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new ProtocolException("this Java has no compiler, with which to check what is inferred; use a JDK");
         }
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        if (compiler.run(
-                        null,
-                        said,
-                        said,
-                        "-proc:none",
-                        "-encoding",
-                        "UTF-8",
-                        "-sourcepath",
-                        folder.toString(),
-                        "-cp",
-                        classPath(),
-                        "-d",
-                        folder.toString(),
-                        source.toString())
-                != 0) {
+        StringWriter said = new StringWriter();
+        List<String> options =
+                List.of("-proc:none", "-sourcepath", folder.toString(), "-cp", classPath(), "-d", folder.toString());
+        StandardJavaFileManager standard = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
+        boolean isCompiled;
+        try (PluginFreeFileManager files = new PluginFreeFileManager(standard)) {
+            isCompiled = compiler.getTask(said, files, null, options, null, standard.getJavaFileObjects(source))
+                    .call();
+        }
+        if (!isCompiled) {
             throw new ProtocolException(
                     "what is inferred of " + type.getName() + " cannot be compiled beside it; let its fields,"
                             + " parameters and rounds be visible in its package\n" + said);

@@ -1,0 +1,113 @@
+package dev.earshot.cli;
+
+import static dev.earshot.cli.StillSource.assertExit;
+import static dev.earshot.cli.StillSource.sample;
+import static dev.earshot.cli.StillSource.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which files beside a source are compiled with it, although it does not use them. */
+class SiblingSourcesTest {
+    private static final String HEAD = "package own; import dev.earshot.specs.*;\n";
+    private static final String BODY = " { public void specify(Spec<Still> spec) {} }";
+    private static final String UNUSED = "own.More is a specification that nothing uses";
+
+    @TempDir
+    Path folder;
+
+    private void write(String file, String text) throws IOException {
+        StillSource.write(folder.resolve(file), text);
+    }
+
+    private void assertRefused(String reason, String file) {
+        Ran ran = sample(folder, file);
+
+        assertThat(ran.err()).contains(reason);
+        assertExit(3, ran);
+    }
+
+    @Test
+    void claims_that_are_added_after_a_cached_compilation_are_found_whatever_their_comment_says() throws IOException {
+        write("Still.java", text("Still", "1"));
+        assertExit(0, sample(folder, "Still.java"));
+
+        write(
+                "More.java",
+                HEAD + "/** Claims of the class Still. */ class More implements Specification<Still>" + BODY);
+
+        assertRefused(UNUSED, "Still.java");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                HEAD + "class More implements dev.earshot.specs.Specification</* of */ own.Still>" + BODY,
+                HEAD + "class More implements Specification<@A Still> { public void specify(Spec<@A Still> spec) {} }"
+                        + " @java.lang.annotation.Target(java.lang.annotation.ElementType.TYPE_USE) @interface A {}",
+                HEAD
+                        + "class More implements Specification<\\u0053till> { public void specify(Spec<St\\u0069ll> s) {} }",
+                HEAD + "class More<P extends Still> implements Specification<P> { public void specify(Spec<P> s) {} }",
+                HEAD + "class More" + BODY,
+                HEAD + "class More implements Specification<Still> { public void specify(Spec<own.Still> spec) {}"
+                        + " static class Still {} }",
+                "// \\u000a p\\u0061ckage /* ; */ own /* ; */; import dev.earshot.specs.*;"
+                        + " class More implements Specification<Still>" + BODY
+            })
+    void claims_are_found_however_they_are_spelled(String more) throws IOException {
+        write("Still.java", text("Still", "1"));
+        write("More.java", more);
+
+        assertRefused(UNUSED, "Still.java");
+    }
+
+    @Tag("medium")
+    @Test
+    void so_are_those_of_a_class_that_is_not_named_like_its_file() throws IOException {
+        write("Draft.java", text("Still", "1"));
+        write("More.java", HEAD + "class More implements Specification<Still>" + BODY);
+
+        assertRefused(UNUSED, "Draft.java");
+    }
+
+    @Tag("medium")
+    @Test
+    void so_are_those_of_a_superclass_whose_claims_are_inherited() throws IOException {
+        write("Still.java", text("Still", "1").replace("final class Still", "class Still"));
+        write("Heir.java", "package own; public class Heir extends Still {}");
+        write("More.java", HEAD + "class More implements Specification<Still>" + BODY);
+
+        assertRefused(UNUSED, "Heir.java");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"class More implements Specification<Still> {", "/* class More implements Specification<Still>"})
+    void claims_that_do_not_parse_are_an_error(String more) throws IOException {
+        write("Still.java", text("Still", "1"));
+        write("More.java", HEAD + more);
+
+        assertRefused("More.java:2: error: ", "Still.java");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_file_without_claims_of_the_class_need_not_compile() throws IOException {
+        write("Still.java", text("Still", "1"));
+        write("Comment.java", HEAD + "/** No Specification<Still>. */ class Comment extends Missing {}");
+        write("Text.java", HEAD + "class Text extends Missing { String text = \"Specification<Still>\"; }");
+        write("Own.java", HEAD + "class Own extends Missing { class Still {} Specification<Still> claims; }");
+        write("Torn.java", text("Still", "2").substring(0, text("Still", "2").indexOf("spec.invariant")));
+        write("Deep.java", HEAD + "class Deep { Spec<Still> s = " + "(".repeat(100_000) + "; }");
+
+        assertExit(0, sample(folder, "Still.java"));
+    }
+}
