@@ -45,6 +45,8 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.order to
             dev.earshot.cli;
+    exports dev.earshot.verifier.cache to
+            dev.earshot.cli;
     exports dev.earshot.verifier.inference to
             dev.earshot.cli;
     exports dev.earshot.verifier.report.launch to

@@ -509,9 +509,36 @@ class LauncherTest {
 
         assertThat(shell("here/bin/earshot list >/dev/null && ls cache/earshot/cds")
                         .text())
-                .matches(Pattern.quote(ARCHIVING) + "[0-9]+-17.jsa\n");
+                .matches(Pattern.quote(ARCHIVING) + "([0-9]+-17.jsa)\n\\1.size\n");
         assertThat(shell("rm -r cache && : >cache && here/bin/earshot list").text())
                 .isEqualTo("-jar " + folder + "/here/lib/earshot/earshot-cli.jar list\n");
+    }
+
+    @Test
+    void the_class_archive_follows_the_rule_of_all_caches() throws Exception {
+        archive("old");
+        launch("install", "here");
+        shell("rm -r here/lib/earshot/cds && : >here/lib/earshot/cds && mkdir home");
+
+        shell("XDG_CACHE_HOME=relative HOME=$PWD/home here/bin/earshot list");
+
+        assertThat(folder.resolve("relative")).doesNotExist();
+        assertThat(folder.resolve("home/.cache/earshot/cds")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void a_damaged_class_archive_is_made_again() throws Exception {
+        archive("old");
+        launch("install", "here");
+        String otherSize = "echo more >>$1 && touch -r $1.size $1";
+        String overwritten = "touch -t 202001010000 $1.size";
+
+        for (String damage : List.of(otherSize, overwritten, "rm $1.size")) {
+            shell("set -- here/lib/earshot/cds/*.jsa && " + damage);
+
+            assertThat(shell("here/bin/earshot list").text()).as(damage).startsWith(ARCHIVING);
+            assertThat(shell("here/bin/earshot list").text()).as(damage).doesNotContain(ARCHIVING);
+        }
     }
 
     @Test

@@ -115,6 +115,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.attempts",
+                    "dev.earshot.verifier.cache",
                     "dev.earshot.verifier.reduction.encoding",
                     "dev.earshot.verifier.reduction.instances",
                     "dev.earshot.verifier.reduction.schemes",

@@ -2,6 +2,7 @@ package dev.earshot.cli.console;
 
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.cache.CacheFolder;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -45,6 +46,9 @@ public record Console(
     /** The width of a terminal that does not tell its own. */
     private static final int USUAL_COLUMNS = 80;
 
+    /** Nothing can be read or written below it, and every cache does without a folder of that kind. */
+    private static final Path NO_CACHES = Path.of("/dev/null");
+
     /** A console for commands with the usual budgets. */
     public Console(
             Path directory,
@@ -85,7 +89,7 @@ public record Console(
                 !onWindows || environment.containsKey("WT_SESSION") || environment.containsKey("TERM_PROGRAM");
         return new Console(
                 Path.of("").toAbsolutePath(),
-                caches(environment.get("XDG_CACHE_HOME"), environment.getOrDefault("HOME", "")),
+                CacheFolder.of(environment).orElse(NO_CACHES),
                 utf8(FileDescriptor.out),
                 utf8(FileDescriptor.err),
                 Boolean.getBoolean("earshot.err.terminal") && !dumb,
@@ -131,14 +135,6 @@ public record Console(
     /** A system property, unless it is empty. */
     public static Optional<String> property(String name) {
         return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isEmpty());
-    }
-
-    /** As the XDG Base Directory Specification says: a relative path does not count. */
-    private static Path caches(String configured, String variable) {
-        // Java ignores HOME, and knows no home of a container's or a service's user
-        Path home = Path.of(variable.startsWith("/") ? variable : System.getProperty("user.home"), ".cache");
-        Path chosen = configured == null || configured.isEmpty() ? home : Path.of(configured);
-        return (chosen.isAbsolute() ? chosen : home).resolve("earshot");
     }
 
     private static PrintStream utf8(FileDescriptor descriptor) {

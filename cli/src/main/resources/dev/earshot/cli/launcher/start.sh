@@ -83,7 +83,7 @@ yield_to_user() {
 }
 
 # Sets archive to a class archive (JEP 310) for the jars of the class path $1, in the folder $2 or else in the user's
-# cache. It is made if it is missing or outdated; archive stays empty if that fails.
+# cache. It is made if it is missing, damaged or outdated; archive stays empty if that fails.
 use_class_archive() {
   # a member of a log would keep all of the archive in memory, for the sake of one start
   case "${command:-} ${subcommand:-}" in 'log serve' | 'log local') return 0 ;; esac
@@ -94,7 +94,10 @@ use_class_archive() {
   name=${name%% *}-$major.jsa
   archive=$2/$name
   outdated "$1" || return 0
-  writable || archive=${XDG_CACHE_HOME:-${HOME:-$2}/.cache}/earshot/cds/$name
+  if ! writable; then
+    caches=$(cache_folder) || { archive=; return 0; }
+    archive=$caches/cds/$name
+  fi
   outdated "$1" || return 0
   writable || { archive=; return 0; }
   # a log would show an installation's first start as a hang; in a clone or a project it is part of a build
@@ -104,8 +107,33 @@ use_class_archive() {
   dump_classes "$1" || archive=
 }
 
+# Prints the folder of the user's caches, by the rule of CacheFolder.java. Fails for a user without a home.
+cache_folder() {
+  case ${XDG_CACHE_HOME:-} in /*) printf '%s' "$XDG_CACHE_HOME/earshot" && return ;; esac
+  case ${HOME:-} in /*) of_no_other_user "$HOME/.cache/earshot" && printf '%s' "$HOME/.cache/earshot" && return ;; esac
+  account=$(id -un 2>/dev/null) || return
+  case $account in *[!A-Za-z0-9._-]*) return 1 ;; esac
+  eval "account=~$account"
+  case $account in /*) printf '%s' "$account/.cache/earshot" ;; *) return 1 ;; esac
+}
+
+# Whether the folder $1, or else the nearest one above it, belongs to this user or to root.
+of_no_other_user() {
+  existing=$1
+  while [ ! -e "$existing/" ]; do existing=${existing%/*}; done
+  [ -n "$(find "$existing/" -prune \( -user "$(id -u)" -o -user 0 \) 2>/dev/null)" ]
+}
+
+# The JVM maps an archive without reading it, and crashes on a damaged one. A checksum would slow every start, so a
+# stamp that is written after the archive holds its size.
+intact() {
+  { read -r stamped <"$archive.size" && actual=$(wc -c <"$archive"); } 2>/dev/null || return 1
+  # shellcheck disable=SC3013 # dash, bash, ksh and BusyBox have it
+  [ "${actual##* }" = "$stamped" ] && [ ! "$archive" -nt "$archive.size" ]
+}
+
 outdated() {
-  [ -e "$archive" ] || return 0
+  intact || return 0
   # a build renews only the modules that have changed, which need not include the command's own jar
   rest=$real:$1:$(set +f && printf '%s:' "${1%/*}"/lib/earshot-*.jar)
   while [ -n "$rest" ]; do
@@ -132,7 +160,10 @@ dump_classes() (
     -cp "$1" dev.earshot.cli.Rehearsal \
     && "$java" -Xshare:dump -XX:SharedClassListFile="$fresh/classes" -XX:SharedArchiveFile="$fresh/archive" \
       "@$launcher/collector.args" -cp "$1" \
-    && mv -f "$fresh/archive" "$archive"
+    && wc -c <"$fresh/archive" >"$fresh/size" || exit
+  # after a power cut, a file that was renamed before it was on the disk can have its size and lack its content
+  sync "$fresh/archive" || :
+  mv -f "$fresh/archive" "$archive" && mv -f "$fresh/size" "$archive.size"
 ) </dev/null >/dev/null 2>&1
 
 # Huge pages spare most faults of a new heap. Other systems do not know the option, or warn of it.

@@ -115,7 +115,8 @@ class ProjectScriptTest {
         run("list");
 
         assertThat(lines("dumps")).hasSize(1);
-        assertThat(project.resolve(".earshot/target/cds").toFile().list()).hasSize(1);
+        assertThat(project.resolve(".earshot/target/cds").toFile().list((folder, name) -> name.endsWith(".jsa")))
+                .hasSize(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt.library;
 
+import dev.earshot.verifier.cache.CacheFolder;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,15 +34,15 @@ public final class LibraryCache {
         this.root = root;
     }
 
-    /** The folder of this name in Earshot's cache. On Windows that is always in the profile, which is private. */
-    public static LibraryCache ofUser(String name) {
+    /**
+     * The folder of this name in Earshot's cache. On Windows that is always in the profile, which is private.
+     *
+     * @throws IOException if the user has no cache
+     */
+    public static LibraryCache ofUser(String name) throws IOException {
         Map<String, String> environment = File.separatorChar == '/' ? System.getenv() : Map.of();
-        String configured = environment.getOrDefault("XDG_CACHE_HOME", "");
-        String home = environment.getOrDefault("HOME", "");
-        Path caches = configured.startsWith("/")
-                ? Path.of(configured)
-                : Path.of(home.startsWith("/") ? home : System.getProperty("user.home"), ".cache");
-        return new LibraryCache(caches.resolve("earshot").resolve(name));
+        Path caches = CacheFolder.of(environment).orElseThrow(() -> new IOException("the user has no home"));
+        return new LibraryCache(caches.resolve(name));
     }
 
     /**
