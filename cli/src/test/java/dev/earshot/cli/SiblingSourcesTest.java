@@ -100,12 +100,22 @@ class SiblingSourcesTest {
 
     @Tag("medium")
     @Test
+    void so_are_claims_in_a_file_that_is_no_text() throws IOException {
+        write("Still.java", text("Still", "1"));
+        write("More.java", HEAD + "/* \0 */ class More implements Specification<Still>" + BODY);
+
+        assertRefused("More.java", "Still.java");
+    }
+
+    @Tag("medium")
+    @Test
     void a_file_without_claims_of_the_class_need_not_compile() throws IOException {
         write("Still.java", text("Still", "1"));
         write("Comment.java", HEAD + "/** No Specification<Still>. */ class Comment extends Missing {}");
         write("Text.java", HEAD + "class Text extends Missing { String text = \"Specification<Still>\"; }");
         write("Own.java", HEAD + "class Own extends Missing { class Still {} Specification<Still> claims; }");
         write("Torn.java", text("Still", "2").substring(0, text("Still", "2").indexOf("spec.invariant")));
+        write("._Still.java", "\0\5\26\7 Mac OS X");
         write("Deep.java", HEAD + "class Deep { Spec<Still> s = " + "(".repeat(100_000) + "; }");
 
         assertExit(0, sample(folder, "Still.java"));

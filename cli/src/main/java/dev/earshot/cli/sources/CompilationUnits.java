@@ -75,7 +75,7 @@ final class CompilationUnits {
         if (outline.specifies(subject)) {
             return true;
         }
-        // a syntax error can hide claims from the parser; javac then shows that error
+        // a syntax error or a stray byte can hide claims from the parser; compiling the file shows that error
         return outline.hasErrors()
                 && !outline.declares(subject)
                 && text.replaceAll("\\s", "").contains("Specification<" + subject + ">");

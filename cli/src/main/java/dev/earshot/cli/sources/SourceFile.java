@@ -2,7 +2,9 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.runtime.text.TextFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +39,19 @@ public record SourceFile(Path path, String text, Optional<String> problem) {
         try {
             return new SourceFile(file, TextFile.read(file, MAX_BYTES), Optional.empty());
         } catch (IllegalArgumentException e) {
-            return new SourceFile(file, "", Optional.of(String.valueOf(e.getMessage())));
+            return new SourceFile(file, rawText(file), Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** The first bytes of a file that is no text, as characters. They may show that it has claims. */
+    private static String rawText(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
         }
     }
 
