@@ -45,6 +45,16 @@ class OtherSystemsTest {
     }
 
     @Test
+    void the_command_the_script_the_plugin_and_junit_agree_through_the_edits_of_a_maven_project() throws Exception {
+        passes(".ci/builds same_verdicts");
+    }
+
+    @Test
+    void so_they_do_in_a_gradle_project() throws Exception {
+        passes(".ci/builds gradle_same_verdicts");
+    }
+
+    @Test
     void the_command_works_under_wine_and_unpacks_z3_once() throws Exception {
         passes(".ci/windows command");
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How compiled classes are found, and compared with their sources. Scripts stand in for Maven and Gradle. */
 class ProjectClassesTest {
     private static final String COMPILING = "earshot: compiling the project\n";
+    private static final String ASKING = "earshot: asking the build for the project's libraries\n";
     private static final String SOURCE = "core/src/main/java/own/Paxos.java";
     private static final String CLASSES = "core/target/classes";
     private static final FileTime LONG_AGO = FileTime.fromMillis(1000);
@@ -44,6 +45,7 @@ class ProjectClassesTest {
                     echo "$0 $*" >>builds
                     [ ! -e broken ] || { echo 'Paxos.java: error'; exit 1; }
                     mkdir -p target/classes
+                    case $* in *earshotClassPath) : >core/build/earshot-class-path ;; esac
                     """);
             assertThat(script.toFile().setExecutable(true)).isTrue();
         }
@@ -129,10 +131,12 @@ class ProjectClassesTest {
 
         write(start, start("base", "2"));
         age("target/classes/base/Start.class");
+        age(CLASSES + "/own/Paxos.class");
 
         assertRefused(
                 "'" + start
-                        + "' is newer than its class in 'target/classes'; run ./mvnw compile, or name the algorithm's source file",
+                        + "' has changed since the project was compiled, so its classes may be outdated; run ./mvnw compile;"
+                        + " if this message stays, first delete 'core/target/classes' and 'target/classes'",
                 sample(folder, "Paxos"));
         assertExit(1, sample(folder, SOURCE));
     }
@@ -233,7 +237,7 @@ class ProjectClassesTest {
     void the_script_compiles_a_changed_source_with_an_old_time(String source) throws IOException {
         useScript();
         write(source, "right");
-        assertThat(sample(folder, "OneThirdRule").err()).isEqualTo(COMPILING);
+        assertThat(sample(folder, "OneThirdRule").err()).isEqualTo(COMPILING + ASKING);
         assertThat(sample(folder, "OneThirdRule").err()).isEmpty();
 
         write(source, "wrong");
@@ -248,12 +252,14 @@ class ProjectClassesTest {
     void the_script_accepts_an_old_class_that_gradle_has_found_up_to_date() throws IOException {
         useGradle();
         compile("core/build/classes/java/main", SOURCE);
+        write(SOURCE, "// only the build can compile this");
         age("core/build/classes/java/main/own/Paxos.class");
-        assertThat(sample(folder, "Paxos").err()).contains("; run ./gradlew classes --rerun-tasks, ");
+        assertThat(sample(folder, "Paxos").err()).contains("; run ./gradlew classes; ");
 
         useScript();
 
         assertExit(1, sample(folder, "Paxos"));
-        assertThat(folder.resolve("builds")).hasContent("./gradlew -q classes");
+        assertThat(folder.resolve("builds"))
+                .hasContent("./gradlew -q classes\n./gradlew -q -I .earshot/target/class-path.gradle earshotClassPath");
     }
 }

@@ -2,6 +2,8 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.sources.Compilation;
+import dev.earshot.cli.sources.ProjectLibraries;
 import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.cli.sources.StaleClassCheck;
 import dev.earshot.experiments.SettingLine;
@@ -29,37 +31,36 @@ import java.util.stream.Stream;
 
 /** An operator's own classes: those compiled from source files, and those in jars and folders. */
 public final class ClassPath {
-    /** The name of the loader of these classes, by which a stack frame tells that its code is the operator's. */
-    private static final String LOADER = "--classpath";
-
     private static final Pattern NAMED_CLASS = Pattern.compile("class:\\s*([\\p{javaJavaIdentifierPart}.]+)");
 
     private final String text;
     private final Map<String, Path> sources;
     private final Map<Path, String> places;
     private final Optional<StaleClassCheck> staleness;
-    private final ClassLoader loader;
+    private final ClassPathLoaders loaders;
 
     /** @param places begin with the classes of the sources, if there are any */
     private ClassPath(
-            String text, Map<String, Path> sources, Map<Path, String> places, Optional<StaleClassCheck> staleness) {
+            String text,
+            Map<String, Path> sources,
+            Map<Path, String> places,
+            Optional<StaleClassCheck> staleness,
+            ClassPathLoaders loaders) {
         this.text = text;
         this.sources = sources;
         this.places = places;
         this.staleness = staleness;
-        if (places.isEmpty()) {
-            this.loader = ClassPath.class.getClassLoader();
-        } else {
-            // open as long as the process: classes come when they are first used
-            this.loader = new SteadyLoader(LOADER, places, ClassPath.class.getClassLoader());
-            // enable assertions in the operator's code
-            loader.setDefaultAssertionStatus(true);
-        }
+        this.loaders = loaders;
     }
 
     /** No classes but those of Earshot. */
     public static ClassPath empty() {
-        return new ClassPath("", Map.of(), Map.of(), Optional.empty());
+        return new ClassPath(
+                "",
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                new ClassPathLoaders(Map.of(), Optional.empty(), Optional.empty()));
     }
 
     /**
@@ -69,21 +70,38 @@ public final class ClassPath {
      * @throws dev.earshot.cli.sources.CompilationException if a source has errors
      */
     public static ClassPath of(CodeLocation code, Console console) {
+        return of(code, false, console);
+    }
+
+    /** @param isOfBuild whether a build has chosen the places, and not the user */
+    static ClassPath of(CodeLocation code, boolean isOfBuild, Console console) {
         code.requireReadable(console);
         Map<String, Path> sources = code.sources(console);
         Map<Path, String> precompiled = code.places(console);
+        Optional<Compilation> alone = code.compileWithoutProjectClasses(console);
+        boolean isDependent = code.needsProjectClasses(alone, console);
+        StaleClassCheck staleness = new StaleClassCheck(
+                console,
+                code.project(),
+                precompiled.keySet(),
+                isDependent ? List.copyOf(sources.values()) : List.of(),
+                isOfBuild);
         Map<Path, String> places = new LinkedHashMap<>();
-        code.compile(console)
+        (isDependent ? code.compileWithProjectClasses(console) : alone)
                 .ifPresent(
                         compiled -> places.put(compiled.classes(), String.join(File.pathSeparator, sources.keySet())));
         places.putAll(precompiled);
-        StaleClassCheck staleness = new StaleClassCheck(console, code.project(), precompiled.keySet());
-        return new ClassPath(String.join(File.pathSeparator, places.values()), sources, places, Optional.of(staleness));
+        ClassPathLoaders loaders = new ClassPathLoaders(
+                places,
+                code.project().map(ProjectLibraries::of),
+                sources.values().stream().findFirst());
+        return new ClassPath(
+                String.join(File.pathSeparator, places.values()), sources, places, Optional.of(staleness), loaders);
     }
 
     /** The same places in a new loader, which shares no static state with this one. */
     ClassPath reloaded() {
-        return new ClassPath(text, sources, places, staleness);
+        return new ClassPath(text, sources, places, staleness, loaders.renewed());
     }
 
     List<Path> places() {
@@ -103,7 +121,7 @@ public final class ClassPath {
     String protocolIn(String source) {
         SourceFile file = SourceFile.read(
                 Optional.ofNullable(sources.get(source)).orElseThrow(() -> CodeLocation.unreadableSource(source)));
-        List<Found> declared = ProtocolScanner.in(places().subList(0, 1), loader, name -> isFrom(file, name));
+        List<Found> declared = ProtocolScanner.in(places().subList(0, 1), loader(), name -> isFrom(file, name));
         List<String> runnable =
                 declared.stream().filter(ClassPath::isRunnable).map(Found::name).toList();
         if (runnable.contains(file.className())) {
@@ -131,7 +149,7 @@ public final class ClassPath {
 
     private Optional<Class<?>> uninitialised(String name) {
         try {
-            return Optional.of(Class.forName(name, false, loader));
+            return Optional.of(Class.forName(name, false, loader()));
         } catch (ClassNotFoundException | LinkageError | SecurityException e) {
             return Optional.empty();
         }
@@ -184,7 +202,7 @@ public final class ClassPath {
 
     private List<Found> found(Predicate<String> wanted) {
         try {
-            return ProtocolScanner.in(List.copyOf(places.keySet()), loader, wanted);
+            return ProtocolScanner.in(List.copyOf(places.keySet()), loaders.forSearch(), wanted);
         } catch (UncheckedIOException e) {
             throw new InputException("--classpath: " + e.getMessage() + "; give folders of class files and jars", e);
         }
@@ -198,7 +216,9 @@ public final class ClassPath {
      */
     public Optional<Class<?>> find(String name) {
         try {
+            ClassLoader loader = loaders.forClass(name);
             Class<?> uninitialised = Class.forName(name, false, loader);
+            loaders.requireOwnLibraries(uninitialised);
             checkAge(uninitialised);
             if (RoundProcess.class.isAssignableFrom(uninitialised)) {
                 PrintedLines.silenceSearches(uninitialised);
@@ -257,7 +277,7 @@ public final class ClassPath {
 
     /** The loader of these classes. */
     public ClassLoader loader() {
-        return loader;
+        return loaders.chosen();
     }
 
     /** The path as it was given; empty if none was. */
@@ -276,7 +296,7 @@ public final class ClassPath {
 
     /** Whether the frame is one of the operator's code. */
     public static boolean isOperators(StackTraceElement frame) {
-        return LOADER.equals(frame.getClassLoaderName());
+        return ClassPathLoaders.NAME.equals(frame.getClassLoaderName());
     }
 
     /**

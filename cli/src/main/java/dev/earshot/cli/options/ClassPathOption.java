@@ -32,6 +32,10 @@ public final class ClassPathOption {
     @Option(names = "--launcher", hidden = true, description = "The word with which printed commands begin.")
     String launcher;
 
+    /** For the Maven plugin: the user has not chosen its class path, so outdated classes of the project are refused. */
+    @Option(names = "--of-build", hidden = true, description = "The class path is that of the project's build.")
+    boolean isOfBuild;
+
     /** The source files that were named outside the option. */
     private final Set<String> sources = new LinkedHashSet<>();
 
@@ -110,7 +114,7 @@ public final class ClassPathOption {
      * @throws dev.earshot.cli.sources.CompilationException if a source has errors
      */
     public ClassPath get(Console console) {
-        opened = opened == null ? ClassPath.of(locate(console), console) : opened.reloaded();
+        opened = opened == null ? ClassPath.of(locate(console), isOfBuild, console) : opened.reloaded();
         return opened;
     }
 
@@ -123,8 +127,8 @@ public final class ClassPathOption {
     public CodeLocation locate(Console console) {
         Optional<Path> scripted =
                 Console.property("earshot.project").map(Path::of).map(console::resolve);
-        if (scripted.isPresent() && builds && (namesClasses || sources.isEmpty())) {
-            ProjectBuild.update(scripted.get(), console);
+        if (scripted.isPresent() && builds) {
+            ProjectBuild.update(scripted.get(), namesClasses || sources.isEmpty(), console);
         }
         List<String> path = text == null && !defaults.isEmpty()
                 ? defaults

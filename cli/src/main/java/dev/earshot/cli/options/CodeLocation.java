@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.sources.Compilation;
 import dev.earshot.cli.sources.Project;
+import dev.earshot.cli.sources.ProjectLibraries;
 import dev.earshot.cli.sources.SourceCompiler;
 import dev.earshot.cli.sources.SourceFile;
 import java.io.File;
@@ -110,17 +111,40 @@ public record CodeLocation(List<String> entries, Optional<Project> project) {
         return places;
     }
 
-    /** Compiles the sources against the other places, Earshot and its libraries; empty if there are no sources. */
+    /** Compiles the sources against the other places, Earshot and the libraries; empty if there are no sources. */
     Optional<Compilation> compile(Console console) {
+        Optional<Compilation> alone = compileWithoutProjectClasses(console);
+        return needsProjectClasses(alone, console) ? compileWithProjectClasses(console) : alone;
+    }
+
+    /** The project's classes may be outdated, so the compiler gets them only if the sources do not suffice. */
+    Optional<Compilation> compileWithoutProjectClasses(Console console) {
+        return compileAgainst(
+                new CodeLocation(entries, Optional.empty()).places(console).keySet(), console);
+    }
+
+    /** Whether the compilation without them has failed, and there are any. */
+    boolean needsProjectClasses(Optional<Compilation> alone, Console console) {
+        return alone.filter(it -> it.output().isEmpty()).isPresent()
+                && project.filter(it -> !it.classFolders(console.directory()).isEmpty())
+                        .isPresent();
+    }
+
+    Optional<Compilation> compileWithProjectClasses(Console console) {
+        return compileAgainst(places(console).keySet(), console);
+    }
+
+    private Optional<Compilation> compileAgainst(Set<Path> places, Console console) {
         List<Path> files = sources(console).values().stream().distinct().toList();
         if (files.isEmpty()) {
             return Optional.empty();
         }
-        List<Path> libraries = new ArrayList<>(places(console).keySet());
+        List<Path> libraries = new ArrayList<>(places);
         Console.property("java.class.path").stream()
                 .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
                 .map(Path::of)
                 .forEach(libraries::add);
+        project.map(ProjectLibraries::of).ifPresent(it -> libraries.addAll(it.preferringModuleOf(files.get(0))));
         SourceCompiler compiler = new SourceCompiler(
                 console, libraries, ClassPathSnapshot.in(libraries).stamps().toString());
         return Optional.of(

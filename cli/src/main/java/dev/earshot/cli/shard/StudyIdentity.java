@@ -42,6 +42,7 @@ public record StudyIdentity(Map<String, List<String>> facts) {
             "--format",
             "--classpath",
             "--launcher",
+            "--of-build",
             "--threads",
             "--workers",
             "--insecure",

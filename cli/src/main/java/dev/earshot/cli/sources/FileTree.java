@@ -4,6 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files that an author keeps below a folder: not hidden ones, build results, or a clone of Earshot. */
@@ -41,6 +43,18 @@ final class FileTree extends SimpleFileVisitor<Path> {
         }
         tree.files.sort(Comparator.naturalOrder());
         return tree;
+    }
+
+    /** All files with this ending below a folder of build results, in order; none if there is no such folder. */
+    static List<Path> withSuffix(Path folder, String suffix) {
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            // it is missing, or a build is deleting it
+            return List.of();
+        }
     }
 
     /** The path as it is typed in the working directory. */

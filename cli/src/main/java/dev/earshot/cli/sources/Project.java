@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Screen;
+import dev.earshot.specs.loading.ClassPathLoader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,25 +13,37 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A Maven or Gradle project with all its modules, as its files were when it was opened. No build file is evaluated. */
 public final class Project {
+    /** Where a module has its sources. */
+    static final String SOURCES = "src/main/java";
+
     private static final int MAX_ENTRIES = 200_000;
     private static final String POM = "pom.xml";
     private static final List<String> GRADLE_SETTINGS = List.of("settings.gradle.kts", "settings.gradle");
     private static final List<String> GRADLE_BUILDS = List.of("build.gradle.kts", "build.gradle");
     private static final String MAVEN_CLASSES = "target/classes";
     private static final String GRADLE_CLASSES = "build/classes/java/main";
+    private static final List<String> GENERATED_SOURCES = List.of("target/generated-sources", "build/generated");
 
     private final Path root;
     private final FileTree tree;
+    private final String classesInModule;
+    private final List<Path> classFolders;
+    private final List<Path> buildInputs;
 
     private Project(Path root, int maxEntries) {
         this.root = root;
         this.tree = FileTree.below(root, maxEntries);
+        this.classesInModule = usesGradle() ? GRADLE_CLASSES : MAVEN_CLASSES;
+        this.classFolders = folders(classesInModule);
+        this.buildInputs = tree.files().stream().filter(this::isBuildInput).toList();
     }
 
     /** The project with this root folder. */
@@ -42,13 +55,35 @@ public final class Project {
         }
     }
 
-    /** The project that the working directory is in. The search ends at the root of a Git repository. */
+    /** The project that the working directory is in. */
     public static Optional<Project> around(Console console) {
+        return around(console.directory(), console);
+    }
+
+    /** The project of which this is a module's folder of classes, if it is one. */
+    static Optional<Project> ofClasses(Path classes, Console console) {
+        return Stream.of(MAVEN_CLASSES, GRADLE_CLASSES)
+                .filter(classes::endsWith)
+                .map(inModule -> moduleOf(classes, inModule))
+                .filter(Project::hasBuild)
+                .findFirst()
+                .flatMap(module -> around(module, console))
+                .filter(project -> project.classFolders.contains(classes));
+    }
+
+    private static Path moduleOf(Path classes, String inModule) {
+        return classes.resolve("../".repeat(Path.of(inModule).getNameCount())).normalize();
+    }
+
+    /** The search ends at the root of a Git repository, and at a project of {@linkplain ProjectOwners another user}. */
+    private static Optional<Project> around(Path directory, Console console) {
+        Path start = directory.toAbsolutePath().normalize();
         Path root = null;
-        for (Path folder = console.directory().toAbsolutePath().normalize();
-                folder != null;
-                folder = folder.getParent()) {
+        for (Path folder = start; folder != null; folder = folder.getParent()) {
             if (root == null ? hasBuild(folder) : hasModule(folder, root)) {
+                if (!folder.equals(start) && isForeign(folder, start, console)) {
+                    break;
+                }
                 root = folder;
             }
             if (hasAny(folder, List.of(".git", ".earshot/repository")) || hasAny(folder, GRADLE_SETTINGS)) {
@@ -69,8 +104,26 @@ public final class Project {
         return Optional.of(project);
     }
 
+    /** The build files count too, since a shared folder may belong to the user, or to root. */
+    private static boolean isForeign(Path folder, Path start, Console console) {
+        Optional<Path> foreign = ProjectOwners.foreign(
+                Stream.concat(Stream.of(folder), buildsIn(folder)).toList(), start);
+        foreign.ifPresent(path -> Screen.printError(
+                console,
+                "warning: the project '" + folder + "' is ignored, since '" + path
+                        + "' belongs to another user; to use it, work in its folder or give --classpath"));
+        return foreign.isPresent();
+    }
+
+    private static Stream<Path> buildsIn(Path folder) {
+        return Stream.of(List.of(POM), GRADLE_SETTINGS, GRADLE_BUILDS)
+                .flatMap(List::stream)
+                .map(folder::resolve)
+                .filter(Files::exists);
+    }
+
     private static boolean hasBuild(Path folder) {
-        return Files.exists(folder.resolve(POM)) || hasAny(folder, GRADLE_SETTINGS) || hasAny(folder, GRADLE_BUILDS);
+        return buildsIn(folder).findAny().isPresent();
     }
 
     private static boolean hasModule(Path folder, Path module) {
@@ -89,6 +142,11 @@ public final class Project {
 
     private static boolean hasAny(Path folder, List<String> names) {
         return names.stream().map(folder::resolve).anyMatch(Files::exists);
+    }
+
+    /** The project as its files are now. */
+    Project reopened() {
+        return new Project(root, Integer.MAX_VALUE);
     }
 
     /** The folder of the outermost build file. */
@@ -112,15 +170,62 @@ public final class Project {
     /** The folders with the main classes of the modules, each with its path from the working directory. */
     public Map<Path, String> classFolders(Path directory) {
         Map<Path, String> named = new TreeMap<>();
-        folders(usesGradle() ? GRADLE_CLASSES : MAVEN_CLASSES)
-                .forEach(folder -> named.put(folder, FileTree.shown(folder, directory)));
+        classFolders.forEach(folder -> named.put(folder, FileTree.shown(folder, directory)));
         return named;
+    }
+
+    List<Path> classFolders() {
+        return classFolders;
+    }
+
+    /** The folder of classes of the innermost module that holds the file, if that module is compiled. */
+    Optional<Path> classFolderOf(Path file) {
+        return Stream.iterate(file, it -> it != null && it.startsWith(root), Path::getParent)
+                .map(folder -> folder.resolve(classesInModule))
+                .filter(classes -> classFolders.contains(classes) || hasBuild(moduleOf(classes)))
+                .findFirst()
+                .filter(classFolders::contains);
+    }
+
+    /** Where the class of its name would be, if the file is in {@code src/main/java} of a compiled module. */
+    Optional<Path> builtClassOf(Path file) {
+        // the description of a package or module is no class
+        if (!SourceFile.isNamedBy(file.toString()) || file.toString().endsWith("-info.java")) {
+            return Optional.empty();
+        }
+        return classFolderOf(file)
+                .filter(classes -> file.startsWith(moduleOf(classes).resolve(SOURCES)))
+                .map(classes -> classes.resolve(
+                        ClassPathLoader.fileOf(SourceFile.read(file).className())));
+    }
+
+    Path moduleOf(Path classes) {
+        return moduleOf(classes, classesInModule);
+    }
+
+    /** The folder {@code target} or {@code build} that holds this folder of classes. */
+    Path resultsOf(Path classes) {
+        return moduleOf(classes).resolve(Path.of(classesInModule).getName(0));
+    }
+
+    /** The inverse of {@link #resultsOf}. */
+    Path classesIn(Path results) {
+        return results.resolveSibling(classesInModule);
+    }
+
+    /** Whether the path is a folder of classes, or a jar that the build has made of one. */
+    boolean isBuilt(Path place) {
+        return classFolders.contains(place)
+                || (!Files.isDirectory(place)
+                        && classFolders.stream().map(this::resultsOf).anyMatch(place::startsWith));
     }
 
     private List<Path> folders(String inModule) {
         return tree.generated().stream()
                 .map(folder -> folder.resolveSibling(inModule))
                 .filter(Files::isDirectory)
+                .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -128,19 +233,73 @@ public final class Project {
     public List<Path> sourceRoots() {
         return tree.files().stream()
                 .filter(Project::isBuildFile)
-                .map(file -> file.resolveSibling("src/main/java"))
+                .map(file -> file.resolveSibling(SOURCES))
                 .filter(Files::isDirectory)
                 .distinct()
                 .toList();
     }
 
-    /** The files on which the main classes depend. */
+    /** The author's files on which the main classes depend. */
     List<Path> buildInputs() {
-        return tree.files().stream()
-                .filter(file -> isBuildFile(file)
-                        || tree.isBelow("src/main", file)
-                        || (SourceFile.isNamedBy(file.toString()) && !tree.isBelow("src/test", file)))
+        return buildInputs;
+    }
+
+    private boolean isBuildInput(Path file) {
+        return choosesLibraries(file)
+                || tree.isBelow("src/main", file)
+                || (SourceFile.isNamedBy(file.toString()) && !tree.isBelow("src/test", file));
+    }
+
+    /** The same with the generated sources. Resources count only if something may have been generated from them. */
+    List<Path> compilerInputs() {
+        List<Path> generated = generatedSources();
+        return Stream.concat(
+                        buildInputs().stream()
+                                .filter(file -> !generated.isEmpty() || !tree.isBelow("src/main/resources", file)),
+                        generated.stream())
                 .toList();
+    }
+
+    List<Path> javaSources() {
+        return compilerInputs().stream()
+                .filter(file -> SourceFile.isNamedBy(file.toString()))
+                .toList();
+    }
+
+    /** The main sources that the build has written. */
+    List<Path> generatedSources() {
+        return GENERATED_SOURCES.stream()
+                .flatMap(inModule -> folders(inModule).stream())
+                .flatMap(folder -> FileTree.withSuffix(folder, SourceFile.SUFFIX).stream())
+                .filter(file -> !tree.isBelow("java/test", file))
+                .toList();
+    }
+
+    /** The folders between the modules and their sources. Their times show that a source was deleted. */
+    List<Path> sourceFolders() {
+        Set<Path> folders = new TreeSet<>();
+        for (Path source : buildInputs()) {
+            Path folder = SourceFile.isNamedBy(source.toString()) ? source.getParent() : null;
+            while (folder != null && !folder.equals(root) && !folders.contains(folder) && !hasBuild(folder)) {
+                folders.add(folder);
+                folder = folder.getParent();
+            }
+        }
+        return List.copyOf(folders);
+    }
+
+    /** The files that decide which libraries the modules have. */
+    List<Path> buildFiles() {
+        return Stream.concat(
+                        buildInputs.stream().filter(this::choosesLibraries),
+                        Stream.of(root.resolve(".mvn/maven.config")).filter(Files::isRegularFile))
+                .toList();
+    }
+
+    private boolean choosesLibraries(Path file) {
+        return isBuildFile(file)
+                || tree.isBelow("buildSrc", file)
+                || Stream.of(".versions.toml", ".lockfile").anyMatch(file.toString()::endsWith);
     }
 
     private static boolean isBuildFile(Path file) {

@@ -2,7 +2,6 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -12,16 +11,19 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Compiles a project with its own build tool, which only the project's script asks for. A stamp file has the hash, time and
- * name of each input of the last successful build. The time counts too, since a build by hand may have compiled another
- * version in between.
+ * Compiles a project with its own build tool, which only the project's script asks for. A stamp file describes the inputs,
+ * libraries and classes of the last build, one path a line. The classes count since somebody else may compile in between.
  */
 public final class ProjectBuild {
-    private static final boolean WINDOWS = File.separatorChar == '\\';
+    /** Stands in a stamp like a path, so that a failed build is repeated. */
+    private static final String UNFINISHED = ".earshot/target/unfinished";
 
     private final Project project;
     private final Path stamp;
@@ -32,11 +34,12 @@ public final class ProjectBuild {
     }
 
     /**
-     * Runs the build if an input has changed, or there are no classes. Commands that start together take turns.
+     * Asks the build for the libraries if a build file has changed. Commands that start together take turns.
      *
-     * @throws InputException if it fails; the tool's output is then on stderr
+     * @param compiles whether to compile the project first, unless it is as the last build has left it
+     * @throws InputException if that fails; the tool's output is then on stderr
      */
-    public static void update(Path root, Console console) {
+    public static void update(Path root, boolean compiles, Console console) {
         Path work = root.resolve(".earshot/target");
         if (!Files.isDirectory(root)) {
             throw new InputException(
@@ -47,8 +50,11 @@ public final class ProjectBuild {
             await(turn);
             Project project = Project.at(root);
             ProjectBuild build = new ProjectBuild(project);
-            if (!build.isCurrent() || project.classFolders(root).isEmpty()) {
-                build.compile(console);
+            boolean knowsLibraries = ProjectLibraries.of(project).isCurrent();
+            if (compiles && (!build.isCurrent() || project.classFolders().isEmpty())) {
+                build.compile(knowsLibraries, console);
+            } else if (!knowsLibraries) {
+                ClassPathQuery.ask(root, console);
             }
         } catch (IOException e) {
             throw new InputException(
@@ -64,88 +70,140 @@ public final class ProjectBuild {
         }
     }
 
-    /** Whether the inputs are those of the last build by the script. */
+    /** Whether all is as the last build by the script has left it. */
     boolean isCurrent() {
         try {
-            return Files.readString(stamp).equals(inputs());
+            return Files.exists(stamp) && stamped().equals(withResults(inputs()));
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** The command that renews old classes. Gradle would skip a source of which only the time has changed. */
-    String advice() {
-        return tool() + (project.usesGradle() ? " classes --rerun-tasks" : " compile");
-    }
-
-    private void compile(Console console) throws IOException {
+    private void compile(boolean knowsLibraries, Console console) throws IOException {
         console.err().println("earshot: compiling the project");
-        touchBackdated();
-        String before = inputs();
-        // a failed build is repeated, and its stamp still tells which inputs have changed since
-        Files.writeString(stamp, before + "unfinished\n");
-        run(project.usesGradle() ? List.of(tool(), "-q", "classes") : List.of(tool(), "-B", "-q", "compile"), console);
-        Files.writeString(stamp, before);
+        Map<String, String> last = stamped();
+        if (!project.usesGradle()) {
+            deleteOutdatedClasses(last);
+        }
+        touchBackdated(last);
+        Map<String, String> before = inputs();
+        // the stamp of a failed build still tells what has changed since
+        Map<String, String> begun = withResults(before);
+        begun.put(UNFINISHED, "");
+        write(begun);
+        BuildCommand command = BuildCommand.of(project, "-B -q compile", "-q classes");
+        Path log = stamp.resolveSibling("compile.log");
+        if (!command.succeeds(log)) {
+            Files.copy(log, console.err());
+            throw new InputException("compiling the project failed, see above; the same by hand, in '"
+                    + FileTree.shown(project.root(), console.directory()) + "': " + command.line());
+        }
+        if (!knowsLibraries) {
+            ClassPathQuery.ask(project.root(), console);
+        }
+        write(new ProjectBuild(project.reopened()).withResults(before));
     }
 
-    /** Maven goes by times, so it would skip a changed source that came with an old one, as by {@code rsync -a}. */
-    private void touchBackdated() throws IOException {
-        if (!Files.exists(stamp)) {
+    /**
+     * Maven compares a source only with its own class, and so can keep a class that holds an old constant. Gradle compares
+     * contents, and needs no help.
+     */
+    private void deleteOutdatedClasses(Map<String, String> last) throws IOException {
+        Map<String, String> now = withResults(inputs());
+        ProjectLibraries libraries = ProjectLibraries.of(project);
+        List<Path> jars = libraries.all();
+        // a change outside the modules, or of a library, may affect any module
+        List<Optional<Path>> changedModules = Stream.concat(last.keySet().stream(), now.keySet().stream())
+                .filter(name -> !name.equals(UNFINISHED))
+                .filter(name -> !Objects.equals(last.get(name), now.get(name)))
+                .map(project.root()::resolve)
+                .map(path -> project.classFolderOf(path).filter(module -> !jars.contains(path)))
+                .distinct()
+                .toList();
+        // without a stamp, only the times tell
+        List<Path> suspects = last.isEmpty() ? new ClassAges(project).doubtfulFolders() : project.classFolders();
+        for (Path classes : suspects) {
+            if (libraries.isInBuild(classes)
+                    && changedModules.stream()
+                            .anyMatch(module -> module.isEmpty() || libraries.mayUse(classes, module.get()))) {
+                for (Path file : FileTree.withSuffix(classes, ".class")) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    /** Maven's generators go by times, so they would skip a changed input that came with an old one, as by {@code rsync -a}. */
+    private void touchBackdated(Map<String, String> last) throws IOException {
+        if (last.isEmpty()) {
             return;
         }
-        Set<String> compiled = new String(Files.readAllBytes(stamp), StandardCharsets.UTF_8)
-                .lines()
-                .collect(Collectors.toSet());
         FileTime built = Files.getLastModifiedTime(stamp);
         for (Path input : project.buildInputs()) {
-            if (Files.getLastModifiedTime(input).compareTo(built) <= 0 && !compiled.contains(line(input))) {
+            if (Files.getLastModifiedTime(input).compareTo(built) <= 0
+                    && !content(input).equals(last.get(name(input)))) {
                 Files.setLastModifiedTime(input, FileTime.from(Instant.now()));
             }
         }
     }
 
-    private String inputs() throws IOException {
-        StringBuilder lines = new StringBuilder();
-        for (Path input : project.buildInputs()) {
-            lines.append(line(input)).append('\n');
+    private Map<String, String> inputs() throws IOException {
+        Map<String, String> inputs = new TreeMap<>();
+        for (Path input : Stream.concat(project.buildInputs().stream(), project.buildFiles().stream())
+                .toList()) {
+            inputs.put(name(input), content(input));
         }
-        return lines.toString();
+        return inputs;
     }
 
-    private String line(Path input) throws IOException {
-        return ContentHash.of(input) + " " + Files.getLastModifiedTime(input) + " "
-                + project.root().relativize(input);
-    }
-
-    private String tool() {
-        String name = project.usesGradle() ? "gradle" : "mvn";
-        String suffix = project.usesGradle() ? ".bat" : ".cmd";
-        String wrapper = name + "w" + (WINDOWS ? suffix : "");
-        return Files.isExecutable(project.root().resolve(wrapper)) ? "." + File.separator + wrapper : name;
-    }
-
-    /** Shows the tool's output only if it fails. A file takes it, since a daemon of the tool would keep a pipe open. */
-    private void run(List<String> command, Console console) throws IOException {
-        Path log = stamp.resolveSibling("compile.log");
-        // the words are all constants; the shell finds batch files, and reports a missing tool
-        String line = String.join(" ", command);
-        Process process = new ProcessBuilder(
-                        WINDOWS ? List.of("cmd", "/d", "/c", line) : List.of("sh", "-c", "exec " + line))
-                .directory(project.root().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        process.getOutputStream().close();
-        try {
-            if (process.waitFor() != 0) {
-                Files.copy(log, console.err());
-                throw new InputException("compiling the project failed, see above; the same by hand, in '"
-                        + FileTree.shown(project.root(), console.directory()) + "': " + line);
-            }
-        } catch (InterruptedException e) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-            throw new InputException("compiling the project was interrupted", e);
+    /** Adds what a build writes or fetches. */
+    private Map<String, String> withResults(Map<String, String> inputs) {
+        Map<String, String> all = new TreeMap<>(inputs);
+        for (Path classes : project.classFolders()) {
+            all.put(name(classes), times(classes));
         }
+        for (Path library : ProjectLibraries.of(project).all()) {
+            all.putIfAbsent(name(library), times(library));
+        }
+        return all;
+    }
+
+    private static String content(Path input) throws IOException {
+        return ContentHash.of(input) + " " + Files.getLastModifiedTime(input);
+    }
+
+    /** A hash of the times and sizes of a jar, or of the class files in a folder. */
+    private static String times(Path place) {
+        List<Path> files = Files.isDirectory(place) ? FileTree.withSuffix(place, ".class") : List.of(place);
+        return ContentHash.of(files.stream()
+                .map(file -> place.relativize(file) + " " + FileTimes.of(file).written() + " "
+                        + file.toFile().length())
+                .toList()
+                .toString());
+    }
+
+    private String name(Path path) {
+        return (path.startsWith(project.root()) ? project.root().relativize(path) : path).toString();
+    }
+
+    /** Empty if there is no stamp, or it is damaged or in another format. */
+    private Map<String, String> stamped() throws IOException {
+        Map<String, String> states = new TreeMap<>();
+        if (Files.exists(stamp)) {
+            new String(Files.readAllBytes(stamp), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.split("\t", 2))
+                    .filter(words -> words.length == 2 && words[1].indexOf('\0') < 0)
+                    .forEach(words -> states.put(words[1], words[0]));
+        }
+        return states;
+    }
+
+    private void write(Map<String, String> states) throws IOException {
+        Files.write(
+                stamp,
+                states.entrySet().stream()
+                        .map(state -> state.getValue() + "\t" + state.getKey())
+                        .toList());
     }
 }

@@ -8,15 +8,14 @@ import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,57 +23,110 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares class files with their sources. An outdated class of a project is refused, since Earshot chose it. One on
- * {@code --classpath} gets a warning: the user chose it, and its source is only a file nearby with the same name and package.
+ * Compares class files with their sources. Outdated classes of a project are refused, unless the user has chosen them with
+ * {@code --classpath}. Outside a project there are only warnings: a source is then a file nearby with the right name and package.
  */
 public final class StaleClassCheck {
     private static final int MAX_ENTRIES = 5_000;
-    private static final String MAVEN_ROOT = "../../src/main/java";
-    private static final String GRADLE_ROOT = "../../../../src/main/java";
 
     /** From a folder of classes or a jar to its sources, the likeliest first. */
-    private static final List<String> ROOTS =
-            List.of(".", "..", "../src", MAVEN_ROOT, "../../src/test/java", GRADLE_ROOT, "../../../../src/test/java");
-
-    /** Copying a whole folder gives its files change times in any order. */
-    private static final Duration COPYING = Duration.ofSeconds(2);
+    private static final List<String> ROOTS = List.of(
+            ".",
+            "..",
+            "../src",
+            "../../src/main/java",
+            "../../src/test/java",
+            "../../../../src/main/java",
+            "../../../../src/test/java");
 
     private final Console console;
     private final Optional<Project> project;
     private final List<Path> places;
+    private final List<Path> dependentSources;
+    private final boolean areOfBuild;
+    private final Map<Path, Optional<ProjectClassCheck>> projectChecks = new HashMap<>();
     private final Set<String> warned = new HashSet<>();
     private @Nullable FileTree tree;
 
-    /** Checks the classes of these folders and jars, which are the project's if there is one. */
-    public StaleClassCheck(Console console, Optional<Project> project, Collection<Path> places) {
+    /**
+     * Checks the classes of these folders and jars, which are the project's if there is one.
+     *
+     * @param dependentSources source files that could not be compiled without the classes of the project
+     * @param areOfBuild whether a build has chosen the places, and not the user
+     */
+    public StaleClassCheck(
+            Console console,
+            Optional<Project> project,
+            Collection<Path> places,
+            List<Path> dependentSources,
+            boolean areOfBuild) {
         this.console = console;
         this.project = project;
         this.places =
                 places.stream().map(place -> place.toAbsolutePath().normalize()).toList();
+        this.dependentSources = dependentSources;
+        this.areOfBuild = areOfBuild;
     }
 
     /**
      * Checks a class and those that it uses.
      *
-     * @throws InputException if a class of the project is older than its source, or is in two modules
+     * @throws InputException if the classes of the project may be outdated, or one is in two modules
      */
     public synchronized void check(Class<?> type) {
         if (places.isEmpty() || !(type.getClassLoader() instanceof ClassPathLoader)) {
             return;
+        }
+        Set<ProjectClassCheck> projects = new LinkedHashSet<>();
+        if (!dependentSources.isEmpty()) {
+            project.flatMap(it -> projectCheck(it.root())).ifPresent(projects::add);
         }
         for (Class<?> used : CodeIdentity.classes(type)) {
             Optional<Path> place = ClassOrigin.location(used).filter(places::contains);
             // a nested class is compiled with the class around it
             if (place.isPresent() && (used == type || !used.getName().startsWith(type.getName() + "$"))) {
                 requireOneCopy(used);
-                List<Path> sources = sources(used, place.get());
-                sources.forEach(source -> compare(source, used, place.get()));
-                if (sources.isEmpty() && used == type && project.isPresent()) {
-                    warn("the project has no source of " + type.getName() + "; its class in '" + shown(place.get())
-                            + "' may be left over from an earlier build");
-                }
+                projectCheck(place.get())
+                        .ifPresentOrElse(
+                                projects::add,
+                                () -> sources(used, place.get()).forEach(it -> compare(it, used, place.get())));
             }
         }
+        projects.forEach(each -> checkInProject(type, each));
+        Optional<Path> place = ClassOrigin.location(type).filter(places::contains);
+        if (project.isPresent() && place.isPresent() && !hasSource(type, project.get())) {
+            warn("the project has no source of " + type.getName() + "; its class in '" + shown(place.get())
+                    + "' may be left over from an earlier build");
+        }
+    }
+
+    private Optional<ProjectClassCheck> projectCheck(Path place) {
+        return projectChecks.computeIfAbsent(
+                project.map(Project::root).orElse(place),
+                unused -> project.or(() -> Project.ofClasses(place, console))
+                        .map(it -> new ProjectClassCheck(console, it, places, dependentSources)));
+    }
+
+    /** A build with a compiler of its own must keep working, so a mere doubt about what it has just made is a warning. */
+    private void checkInProject(Class<?> type, ProjectClassCheck check) {
+        check.doubt(type).ifPresent(doubt -> {
+            if (project.isPresent() || (areOfBuild && !check.looksJustBuilt(type))) {
+                throw new InputException(doubt);
+            }
+            warn(doubt);
+        });
+    }
+
+    private boolean hasSource(Class<?> type, Project own) {
+        String name = ClassOrigin.sourceFile(type);
+        return Stream.concat(filesNamed(name).stream(), own.generatedSources().stream())
+                .anyMatch(file -> file.endsWith(name) && isSourceOf(type, file));
+    }
+
+    private static boolean isSourceOf(Class<?> type, Path file) {
+        return Files.isRegularFile(file)
+                && (!SourceFile.isNamedBy(file.toString())
+                        || SourceFile.read(file).packageName().equals(type.getPackageName()));
     }
 
     /**
@@ -98,7 +150,8 @@ public final class StaleClassCheck {
             }
             if (project.isPresent()) {
                 String problem = tree().isBelow("src/main", source)
-                        ? "is not compiled; " + remedy(project.get())
+                        ? "is not compiled; run " + ProjectClassCheck.compilation(project.get(), console)
+                                + ", or name the algorithm's source file"
                         : "is not among the project's main classes; name that file instead";
                 throw new InputException("'" + shown(source) + "' " + problem
                         + builtIn.map(full -> "; the algorithm of the catalogue is " + full)
@@ -132,13 +185,11 @@ public final class StaleClassCheck {
         }
     }
 
-    /** The source in a customary place, or else all that fit in the project or below the working directory. */
+    /** The source in a customary place, or else all that fit below the working directory. */
     private List<Path> sources(Class<?> type, Path place) {
         String name = ClassOrigin.sourceFile(type);
-        Predicate<Path> fits = file -> Files.isRegularFile(file)
-                && (!SourceFile.isNamedBy(name)
-                        || SourceFile.read(file).packageName().equals(type.getPackageName()));
-        return project.map(it -> List.of(it.usesGradle() ? GRADLE_ROOT : MAVEN_ROOT)).orElse(ROOTS).stream()
+        Predicate<Path> fits = file -> isSourceOf(type, file);
+        return ROOTS.stream()
                 .map(root -> place.resolve(root).normalize())
                 .flatMap(root -> Stream.of(root.resolve(type.getPackageName().replace('.', '/')), root))
                 .map(folder -> folder.resolve(name))
@@ -149,39 +200,15 @@ public final class StaleClassCheck {
     }
 
     private void compare(Path source, Class<?> type, Path place) {
-        Path compiled = Files.isDirectory(place) ? place.resolve(ClassPathLoader.fileOf(type.getName())) : place;
-        boolean isNewer = source.toFile().lastModified() > compiled.toFile().lastModified();
-        if (!(isNewer || wasReplaced(source, compiled))
-                || project.filter(it -> new ProjectBuild(it).isCurrent()).isPresent()) {
-            return;
+        FileTimes edited = FileTimes.of(source);
+        FileTimes compiled =
+                FileTimes.of(Files.isDirectory(place) ? place.resolve(ClassPathLoader.fileOf(type.getName())) : place);
+        if (edited.isAfter(compiled)) {
+            warn("'" + shown(source)
+                    + (edited.isWrittenAfter(compiled) ? "' is newer than" : "' was moved or copied later than")
+                    + " its class in '" + shown(place) + "', so the result may be about old code;"
+                    + " delete the class and compile again, or name the algorithm's source file");
         }
-        String finding = "'" + shown(source) + (isNewer ? "' is newer than" : "' was moved or copied later than")
-                + " its class in '" + shown(place) + "'";
-        if (isNewer && project.isPresent()) {
-            throw new InputException(finding + "; " + remedy(project.get()));
-        }
-        warn(
-                finding
-                        + ", so the result may be about old code; delete the class and compile again, or name the algorithm's source file");
-    }
-
-    /** A file that is moved back from a backup keeps its old time of modification, but not its time of change. */
-    private static boolean wasReplaced(Path source, Path compiled) {
-        try {
-            return changed(source).isAfter(changed(compiled).plus(COPYING));
-        } catch (IOException | UnsupportedOperationException e) {
-            return false;
-        }
-    }
-
-    private static Instant changed(Path file) throws IOException {
-        return ((FileTime) Files.getAttribute(file, "unix:ctime")).toInstant();
-    }
-
-    private String remedy(Project outdated) {
-        String root = shown(outdated.root());
-        return "run " + new ProjectBuild(outdated).advice() + (root.equals(".") ? "" : " in '" + root + "'")
-                + ", or name the algorithm's source file";
     }
 
     /** The cache has copies of sources, and may lie below the working directory. */

@@ -41,6 +41,8 @@ final class GradleTask {
         goal.classes = classes.get(0).toFile();
         goal.furtherClasses = classes.subList(1, classes.size());
         goal.classPath = list(settings, "classPath", File.pathSeparator);
+        // Gradle has compared their content, and its classes may be older than sources that were only touched
+        goal.refusesOutdatedClasses = false;
         goal.out = new File(settings.getProperty("out"));
         goal.protocols = list(settings, "protocols", ",");
         goal.format = settings.getProperty("format", "html");

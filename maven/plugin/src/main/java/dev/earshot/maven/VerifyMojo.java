@@ -86,6 +86,9 @@ public final class VerifyMojo extends AbstractMojo {
     /** Gradle has a folder of classes for each language. */
     List<Path> furtherClasses = List.of();
 
+    /** Maven can keep a class that holds an old constant, and the goal can run without a compilation. */
+    boolean refusesOutdatedClasses = true;
+
     @Parameter(defaultValue = "${project.compileClasspathElements}", readonly = true, required = true)
     List<String> classPath;
 
@@ -202,6 +205,9 @@ public final class VerifyMojo extends AbstractMojo {
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         arguments.addAll(List.of("--format", format, "--out", out.getPath()));
         arguments.addAll(List.of("--launcher", LauncherScript.ofBuild(directory.toPath())));
+        if (refusesOutdatedClasses) {
+            arguments.add("--of-build");
+        }
         if (noInfer) {
             arguments.add("--no-infer");
         }
@@ -244,7 +250,16 @@ public final class VerifyMojo extends AbstractMojo {
     }
 
     /** Shortens the commands of a report: a project's class path has many jars that its protocols do not use. */
-    private static String withUsedPlaces(String report, List<String> names, List<Found> found, List<String> places) {
+    private String withUsedPlaces(String report, List<String> names, List<Found> found, List<String> places) {
+        boolean areOwn = names.stream()
+                .allMatch(given -> found.stream()
+                        .map(Found::name)
+                        .anyMatch(name -> name.equals(given) || ProtocolScanner.hasSimpleName(name, given)));
+        if (areOwn
+                && furtherClasses.stream().noneMatch(Files::exists)
+                && LauncherScript.finds(classes.toPath(), directory.toPath())) {
+            return report.replace(" " + option(places), "");
+        }
         List<String> classes = names.stream()
                 .map(given -> found.stream()
                         .map(Found::name)

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -64,12 +65,15 @@ final class TraceFiles implements Replays {
         return Optional.of(isOfClass ? commandLine("replay", file.toString(), protocol.type()) : expression(file));
     }
 
-    /** A command of Earshot with the class path of the algorithm. */
+    /** A command of Earshot with the class path of the algorithm, unless the project's script knows it. */
     static String commandLine(String command, String subject, Class<?> type) {
         List<String> words = new ArrayList<>(List.of(LauncherScript.ofBuild(Path.of("")), command, subject));
         List<String> places =
                 CodeIdentity.places(type).stream().map(Path::toString).toList();
-        if (!places.isEmpty()) {
+        boolean isFound = ClassOrigin.location(type)
+                .filter(classes -> LauncherScript.finds(classes, Path.of("")))
+                .isPresent();
+        if (!places.isEmpty() && !isFound) {
             words.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         }
         return LauncherScript.portable(ShellWords.line(words), Path.of(""));

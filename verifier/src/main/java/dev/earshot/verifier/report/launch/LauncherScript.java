@@ -54,13 +54,28 @@ public final class LauncherScript {
      * script. Paths in the project become relative, and Earshot's jars, which the script has, leave the class path.
      */
     public static String portable(String text, Path folder) {
-        Path root = command().isPresent() ? null : Path.of(ofBuild(folder)).getParent();
-        if (root == null || !Files.isDirectory(root.resolve(".earshot"))) {
+        Path root = scriptedProject(folder).orElse(null);
+        if (root == null) {
             return text;
         }
         return OWN_JAR.matcher(text)
                 .replaceAll("")
                 .replaceAll("(?<![^\\s':])" + Pattern.quote(root.toString().replace("'", "'\\''") + "/"), "./");
+    }
+
+    /**
+     * Whether the script for a build in the folder finds these classes and their libraries by itself, so that its commands
+     * need no {@code --classpath}.
+     */
+    public static boolean finds(Path classes, Path folder) {
+        return scriptedProject(folder).filter(classes::startsWith).isPresent()
+                && (classes.endsWith("target/classes") || classes.endsWith("build/classes/java/main"));
+    }
+
+    private static Optional<Path> scriptedProject(Path folder) {
+        return Optional.ofNullable(
+                        command().isPresent() ? null : Path.of(ofBuild(folder)).getParent())
+                .filter(root -> Files.isDirectory(root.resolve(".earshot")));
     }
 
     /** The lines that end a failure: how to replay its run and, if that is a command, how to open it in the workbench. */

@@ -58,4 +58,24 @@ class LauncherScriptTest {
         assertThat(LauncherScript.portable(ShellWords.line(List.of(root + "/earshot", classes)), root.resolve("a")))
                 .isEqualTo("'./earshot' " + ShellWords.quoted("./a/classes:/other" + root + "/b"));
     }
+
+    @Test
+    void the_script_of_a_project_finds_only_the_main_classes_of_its_modules() throws IOException {
+        Files.createFile(folder.resolve("pom.xml"));
+        Path module = folder.resolve("core");
+        assertThat(LauncherScript.finds(module.resolve("target/classes"), module))
+                .isFalse();
+
+        Files.createDirectory(folder.resolve(".earshot"));
+        executable(folder.resolve("earshot"));
+
+        assertThat(LauncherScript.finds(module.resolve("target/classes"), module))
+                .isTrue();
+        assertThat(LauncherScript.finds(module.resolve("build/classes/java/main"), module))
+                .isTrue();
+        assertThat(LauncherScript.finds(module.resolve("target/test-classes"), module))
+                .isFalse();
+        assertThat(LauncherScript.finds(folder.resolveSibling("other/target/classes"), module))
+                .isFalse();
+    }
 }

@@ -1,0 +1,93 @@
+package dev.earshot.cli.sources;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compiles sources as a project's build would, to compare the result with its classes. It runs none of their code, and no
+ * annotation processor or plugin.
+ *
+ * @param units the files to compile
+ * @param roots where the sources that they use are looked for
+ */
+record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collection<Path> libraries) {
+    /** The offset of the major version in a class file, and its distance from the release of Java. */
+    private static final int VERSION_OFFSET = 6;
+
+    private static final int VERSION_OF_RELEASE_0 = 44;
+
+    /** The options of javac that may have given this class file, the likeliest first. */
+    static List<List<String>> optionsOf(byte[] classFile) {
+        if (classFile.length < VERSION_OFFSET + Short.BYTES) {
+            return List.of();
+        }
+        String release = String.valueOf(ByteBuffer.wrap(classFile).getShort(VERSION_OFFSET) - VERSION_OF_RELEASE_0);
+        String text = new String(classFile, StandardCharsets.ISO_8859_1);
+        String debug = text.contains("LocalVariableTable") ? "-g" : "-g:source,lines";
+        List<String> plain = List.of("--release", release, debug);
+        List<String> named = List.of("--release", release, debug, "-parameters");
+        return text.contains("MethodParameters") ? List.of(named, plain) : List.of(plain, named);
+    }
+
+    /** The class files by their resource names; none if there are errors, or there is no compiler. */
+    Map<String, byte[]> run(List<String> options) {
+        try {
+            Path output = Files.createTempDirectory("earshot-trial-");
+            try {
+                return compiles(options, output) ? read(output) : Map.of();
+            } finally {
+                delete(output);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            return Map.of();
+        }
+    }
+
+    private boolean compiles(List<String> options, Path output) {
+        List<String> arguments = new ArrayList<>(options);
+        arguments.addAll(List.of("-encoding", "UTF-8", "-Xprefer:source", "-d", output.toString()));
+        // javac looks for plugins on the path of processors, and without one on the class path
+        arguments.addAll(List.of("-proc:none", "--processor-path", output.toString()));
+        arguments.addAll(List.of("--source-path", path(roots), "--class-path", path(libraries)));
+        units.forEach(unit -> arguments.add(unit.toString()));
+        PrintWriter unread = new PrintWriter(Writer.nullWriter());
+        return ToolProvider.findFirst("javac")
+                .filter(javac -> javac.run(unread, unread, arguments.toArray(String[]::new)) == 0)
+                .isPresent();
+    }
+
+    private static String path(Collection<Path> places) {
+        return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static Map<String, byte[]> read(Path output) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        for (Path file : FileTree.withSuffix(output, ".class")) {
+            files.put(output.relativize(file).toString().replace(File.separatorChar, '/'), Files.readAllBytes(file));
+        }
+        return files;
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            files.sorted(Comparator.reverseOrder())
+                    .forEach(file -> file.toFile().delete());
+        }
+    }
+}
