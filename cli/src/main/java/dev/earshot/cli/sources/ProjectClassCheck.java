@@ -3,14 +3,12 @@ package dev.earshot.cli.sources;
 import dev.earshot.cli.console.Console;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.CodeIdentity;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,14 +94,11 @@ final class ProjectClassCheck {
 
     /** What a compiler needs beside the project's sources. */
     private List<Path> libraries(Class<?> type) {
-        Stream<Path> earshot = Console.property("java.class.path").stream()
-                .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
-                .map(entry -> Path.of(entry).toAbsolutePath().normalize());
         ProjectLibraries recorded = ProjectLibraries.of(project);
         List<Path> ofModule =
                 named.isEmpty() ? recorded.preferring(type.getName()) : recorded.preferringModuleOf(named.get(0));
-        return Stream.of(places.stream(), earshot, ofModule.stream())
-                .flatMap(Function.identity())
+        return Stream.of(places, ProjectLibraries.ofEarshot(), ofModule)
+                .flatMap(List::stream)
                 .filter(place -> !project.isBuilt(place))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.earshot.cli.sources;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ClassPathLoader;
@@ -131,12 +132,22 @@ public final class ProjectLibraries {
         }
         List<Path> all = all();
         for (Path place : CodeIdentity.places(type)) {
-            if (all.contains(place) && classPath(module.get()).noneMatch(place::equals)) {
+            if (all.contains(place)
+                    && classPath(module.get()).noneMatch(place::equals)
+                    && !ofEarshot().contains(place)) {
                 throw new InputException(type.getName() + " would use '" + place
                         + "', which is a library of another module; name the algorithms of one module at a time,"
                         + " or give --classpath");
             }
         }
+    }
+
+    /** Earshot's own class path. Its classes hide those of a project's libraries. */
+    static List<Path> ofEarshot() {
+        return Console.property("java.class.path").stream()
+                .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
+                .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+                .toList();
     }
 
     private Stream<Path> recorded() {
