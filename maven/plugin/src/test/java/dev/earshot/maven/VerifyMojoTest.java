@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
@@ -101,6 +102,27 @@ class VerifyMojoTest {
 
         assertThatThrownBy(mojo::execute).hasMessageStartingWith("a claim is refuted by an executed run: MajorityVote");
         assertThat(project.resolve("out").resolve(file)).content().contains("TwoThirdsVote", "MajorityVote");
+    }
+
+    @Test
+    void classes_that_maven_has_not_compiled_again_get_no_verdict() throws Exception {
+        VerifyMojo mojo = mojo("TwoThirdsVote");
+        Path classes = Files.move(
+                mojo.classes.toPath(),
+                Files.createDirectory(project.resolve("target")).resolve("classes"));
+        mojo.classes = classes.toFile();
+        mojo.classPath = List.of(classes.toString());
+        Files.createFile(project.resolve("pom.xml"));
+        Files.writeString(
+                Files.createDirectories(project.resolve("src/main/java/tutorial"))
+                        .resolve("TwoThirdsVote.java"),
+                Files.readString(TUTORIAL.resolve("TwoThirdsVote.java")).replace("2 * n()", "n()"));
+        Files.setLastModifiedTime(classes.resolve("tutorial/TwoThirdsVote.class"), FileTime.fromMillis(1000));
+
+        assertThatThrownBy(mojo::execute)
+                .hasMessage("nothing was verified: error: 'src/main/java/tutorial/TwoThirdsVote.java' has changed since"
+                        + " the project was compiled, so its classes may be outdated; run mvn compile; if this message"
+                        + " stays, first delete 'target/classes'");
     }
 
     @Test
