@@ -1,7 +1,6 @@
 <configuration>
   <!-- what goes wrong inside goes to stderr; results on stdout stay clean -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <turboFilter class="dev.earshot.cli.run.ProtocolLogFilter"/>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

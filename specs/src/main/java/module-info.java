@@ -9,7 +9,10 @@ open module dev.earshot.specs {
     requires com.fasterxml.jackson.core;
     requires java.logging;
     requires jdk.unsupported;
+    requires static ch.qos.logback.classic;
+    requires static ch.qos.logback.core;
     requires static org.jspecify;
+    requires static org.slf4j;
 
     uses dev.earshot.specs.values.FieldLines;
 

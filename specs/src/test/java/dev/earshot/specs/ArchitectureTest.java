@@ -50,6 +50,8 @@ class ArchitectureTest {
     static final ArchRule only_the_file_format_knows_jackson = classes()
             .that()
             .resideOutsideOfPackage("dev.earshot.specs.itf")
+            .and()
+            .doNotHaveSimpleName("LogbackGate")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage("dev.earshot.specs..", "java..", "org.jspecify.."));
 
@@ -60,6 +62,14 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.earshot.specs..", "java..", "org.jspecify..", "com.fasterxml.jackson.core.."));
+
+    @ArchTest
+    static final ArchRule the_gate_of_logback_knows_nothing_else_foreign = classes()
+            .that()
+            .haveSimpleName("LogbackGate")
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                    "dev.earshot.specs..", "java..", "org.jspecify..", "ch.qos.logback..", "org.slf4j.."));
 
     @ArchTest
     static final ArchRule nothing_prints = noClasses()

@@ -7,6 +7,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess.Revision;
+import dev.earshot.specs.lockstep.PrintedLines;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
@@ -55,6 +56,8 @@ public final class Identity {
      * @throws ProtocolException if inputs, messages or results cannot be written as bytes, or the revision is invalid
      */
     public static Identity of(String group, int n, int groups, Protocol<?> protocol, Class<?> values) {
+        // the application may have set up its logging since it loaded the algorithm
+        PrintedLines.silenceSearches(protocol.type());
         // these refuse the types that have no shape
         MessageCodec.of(protocol, values);
         Codec.ofInputs(protocol, values);

@@ -18,15 +18,20 @@ import java.util.stream.Stream;
  */
 public final class ConstantPool {
     private static final int CLASS = 7;
+    private static final int STRING = 8;
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
     private static final int UTF8 = 1;
+    private static final byte LDC = 0x12;
+    private static final byte LDC_W = 0x13;
+    private static final byte INVOKESTATIC = (byte) 0xb8;
     private static final byte GETSTATIC = (byte) 0xb2;
     private static final byte GETFIELD = (byte) 0xb4;
 
     private final String[] texts;
     private final int[] classes;
+    private final int[] strings;
     private final Set<Integer> used = new HashSet<>();
     private final List<Reference> references = new ArrayList<>();
     private final int[] memberNames;
@@ -45,6 +50,7 @@ public final class ConstantPool {
         int count = in.readUnsignedShort();
         texts = new String[count];
         classes = new int[count];
+        strings = new int[count];
         memberNames = new int[count];
         for (int i = 1; i < count; i++) {
             int tag = in.readUnsignedByte();
@@ -52,6 +58,8 @@ public final class ConstantPool {
                 texts[i] = in.readUTF();
             } else if (tag == CLASS) {
                 classes[i] = in.readUnsignedShort();
+            } else if (tag == STRING) {
+                strings[i] = in.readUnsignedShort();
             } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
                 Reference reference = new Reference(i, tag == FIELD, in.readUnsignedShort(), in.readUnsignedShort());
                 references.add(reference);
@@ -183,8 +191,34 @@ public final class ConstantPool {
         return false;
     }
 
+    /** The string constants that are the last argument of a static method of this name. It decodes no code, so it misses none. */
+    public Set<String> constantsPassedTo(String method) {
+        Set<String> constants = new LinkedHashSet<>();
+        for (Reference called : references) {
+            if (!method.equals(texts[memberNames[called.nameAndType()]])) {
+                continue;
+            }
+            for (int at = 3; at + 2 < members.length; at++) {
+                if (members[at] == INVOKESTATIC && indexAt(at + 1) == called.index()) {
+                    stringLoadedBefore(at).ifPresent(constants::add);
+                }
+            }
+        }
+        return constants;
+    }
+
+    private Optional<String> stringLoadedBefore(int at) {
+        int wide = members[at - 3] == LDC_W ? indexAt(at - 2) : 0;
+        int index = members[at - 2] == LDC ? Byte.toUnsignedInt(members[at - 1]) : wide;
+        return index < strings.length ? Optional.ofNullable(texts[strings[index]]) : Optional.empty();
+    }
+
+    private int indexAt(int at) {
+        return Byte.toUnsignedInt(members[at]) << 8 | Byte.toUnsignedInt(members[at + 1]);
+    }
+
     /** Whether a name or signature contains the text. */
-    boolean mentions(String part) {
+    public boolean mentions(String part) {
         return Arrays.stream(texts).anyMatch(text -> text != null && text.contains(part));
     }
 

@@ -84,15 +84,12 @@ final class CheckedRun<P extends RoundProcess<?, ?>> {
     }
 
     private Optional<String> brokenAssumption() {
-        Runnable undo = ProtocolOutput.divertThread(ProtocolOutput.NOWHERE);
         try {
-            return start.withRounds(rounds)
-                    .brokenAssumption(protocol, protocol.spec().assumptions());
+            return ProtocolOutput.muted(() -> start.withRounds(rounds)
+                    .brokenAssumption(protocol, protocol.spec().assumptions()));
         } catch (StepException e) {
             // the test has set fields, so the schedule gives another run
             return Optional.empty();
-        } finally {
-            undo.run();
         }
     }
 }

@@ -7,7 +7,9 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.output.PrintingCode;
 import dev.earshot.specs.output.ProtocolOutput;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,12 +21,15 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class PrintedLines {
-    private static final ClassValue<Boolean> MAY_PRINT = new ClassValue<>() {
+    private static final ClassValue<PrintingCode> CODE = new ClassValue<>() {
         @Override
-        protected Boolean computeValue(Class<?> process) {
-            return !ClassOrigin.isOfCatalogue(process)
-                    && CodeIdentity.classesBeforeLibraries(process).stream()
-                            .anyMatch(type -> !ClassCopies.isOfModel(type.getName()) && ProtocolOutput.mayPrint(type));
+        protected PrintingCode computeValue(Class<?> process) {
+            return PrintingCode.of(
+                    ClassOrigin.isOfCatalogue(process)
+                            ? List.of()
+                            : CodeIdentity.classesBeforeLibraries(process).stream()
+                                    .filter(type -> !ClassCopies.isOfModel(type.getName()))
+                                    .toList());
         }
     };
 
@@ -46,14 +51,20 @@ public final class PrintedLines {
 
     /** Keeps the prints of this class of processes out of searches, if it has any. */
     public static void silenceSearches(Class<?> process) {
-        if (MAY_PRINT.get(process)) {
-            ProtocolOutput.install(CodeIdentity.classesBeforeLibraries(process));
+        PrintingCode code = CODE.get(process);
+        if (code.printsOrLogs()) {
+            ProtocolOutput.install(code);
         }
+    }
+
+    /** Whether the code of this class of processes names a logger. */
+    public static boolean mayLog(Class<?> process) {
+        return CODE.get(process).logs();
     }
 
     /** Executes the schedule once more, up to a step that throws, and hands over the lines of {@code init}, {@code send} and {@code update}. */
     public static void of(Protocol<?> protocol, Schedule schedule, Consumer<Line> receiver) {
-        if (!MAY_PRINT.get(protocol.type())) {
+        if (!CODE.get(protocol.type()).printsOrLogs()) {
             return;
         }
         PrintedLines lines = new PrintedLines(receiver);

@@ -24,6 +24,7 @@ import dev.earshot.specs.loading.RoundFieldCheck;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.loading.UnusedSpecifications;
+import dev.earshot.specs.output.ProtocolOutput;
 import dev.earshot.specs.parts.LiftedSpec;
 import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.parts.SequenceSide;
@@ -733,8 +734,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     private Optional<String> givenBrokenBy(List<?> inputs, Coins coins) {
-        return brokenGiven(Lockstep.start(this, inputs, Coordinators.rotating(inputs.size()), coins)
-                .now());
+        return ProtocolOutput.muted(
+                () -> brokenGiven(Lockstep.start(this, inputs, Coordinators.rotating(inputs.size()), coins)
+                        .now()));
     }
 
     /**

@@ -22,7 +22,7 @@ enum PrintOrigin {
 
     /** The packages and classes whose executions are no real runs. Real ones are on threads that have no such frame. */
     private static final Pattern SEARCHERS = Pattern.compile("dev\\.earshot\\.(verifier|experiments|cli(?!\\.log)"
-            + "|specs\\.(sampling|diagram|itf|lockstep\\.TellingProbe)"
+            + "|specs\\.(sampling|diagram|itf|lockstep\\.(TellingProbe|ObservedStates|ProbedState|ToldRunWatch))"
             + "|runtime\\.(monitor|identity|akka\\.ExecutedSchedule)|log\\.slot\\.FirstPhaseProbe)\\b");
 
     private static final ClassValue<Boolean> SEARCHES = new ClassValue<>() {
@@ -35,8 +35,8 @@ enum PrintOrigin {
     /** The classes of algorithms that print or log. They go by name, so that their copies count too. */
     private static final Set<String> AUTHORS = ConcurrentHashMap.newKeySet();
 
-    static void register(Class<?> type) {
-        AUTHORS.add(type.getName());
+    static void register(String className) {
+        AUTHORS.add(className);
     }
 
     static PrintOrigin current() {

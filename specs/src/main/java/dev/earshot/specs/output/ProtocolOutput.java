@@ -1,26 +1,22 @@
 package dev.earshot.specs.output;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides where the prints and log lines of an algorithm go. Those of a search are dropped, since it executes each step
  * thousands of times. What other code prints is never touched.
  *
- * <p>The standard streams are wrapped only once an algorithm is loaded that prints or logs. The system property
- * {@code earshot.prints=all} leaves them alone.
+ * <p>{@link PrintOrigin} decides for each call. The standard streams ask it, and so does a gate in each logging library, which
+ * lies before all appenders and handlers. So searches run the author's own classes, and level tests answer as configured.
+ *
+ * <p>Nothing is installed until an algorithm is loaded that prints or logs, or if the system property
+ * {@code earshot.prints} is {@code all}.
  */
 public final class ProtocolOutput {
     /** The receiver that drops everything. */
     public static final Consumer<String> NOWHERE = text -> {};
-
-    /** How a class file names the standard streams and the loggers. */
-    private static final Pattern PRINTING = Pattern.compile("java/io/PrintStream|/Logger|System\\$Logger");
 
     private static final ThreadLocal<@Nullable Consumer<String>> OF_THREAD = new ThreadLocal<>();
     private static volatile @Nullable Consumer<String> ofRuns;
@@ -28,20 +24,9 @@ public final class ProtocolOutput {
 
     private ProtocolOutput() {}
 
-    /** Whether the class file names a stream or a logger. */
-    public static boolean mayPrint(Class<?> type) {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return file != null
-                    && PRINTING.matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
-                            .find();
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** From now on, searches of the algorithm with these classes are silent. */
-    public static synchronized void install(List<Class<?>> classes) {
-        classes.forEach(PrintOrigin::register);
+    /** From now on, searches of the algorithm with this code are silent. Call it again to cover loggers that are newer. */
+    public static synchronized void install(PrintingCode code) {
+        code.classNames().forEach(PrintOrigin::register);
         if ("all".equals(System.getProperty("earshot.prints"))) {
             return;
         }
@@ -51,14 +36,39 @@ public final class ProtocolOutput {
         if (!(System.err instanceof DivertedStream)) {
             System.setErr(new DivertedStream(System.err, ProtocolOutput::diversion));
         }
-        DivertedLog.install(ProtocolOutput::diversion);
+        JdkLoggerGate.install(code.loggerNames());
+        if (code.logs() && isPresent("ch.qos.logback.classic.LoggerContext")) {
+            LogbackGate.install();
+        }
         isInstalled = true;
+    }
+
+    private static boolean isPresent(String className) {
+        try {
+            Class<?> found = Class.forName(className, false, ProtocolOutput.class.getClassLoader());
+            // a module that is only bound as a service, or lies on the class path, may not be readable yet
+            ProtocolOutput.class.getModule().addReads(found.getModule());
+            return true;
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return false;
+        }
+    }
+
+    /** Does work of Earshot's own, in which this thread prints and logs nothing. */
+    public static <R> R muted(Supplier<R> work) {
+        Runnable undo = divertThread(NOWHERE);
+        try {
+            return work.get();
+        } finally {
+            undo.run();
+        }
     }
 
     /** Until the result is run, the receiver gets all that this thread prints, and that it logs at any level. */
     public static Runnable divertThread(Consumer<String> receiver) {
+        Consumer<String> before = OF_THREAD.get();
         OF_THREAD.set(receiver);
-        return withAllLevels(receiver, OF_THREAD::remove);
+        return withAllLevels(receiver, () -> OF_THREAD.set(before));
     }
 
     /** The same for what algorithms print in real runs, on any thread. This is for a command, which has the JVM to itself. */
@@ -72,7 +82,7 @@ public final class ProtocolOutput {
         if (!isInstalled || receiver.equals(NOWHERE)) {
             return undo;
         }
-        Runnable restoreLevels = DivertedLog.enableAllLevels();
+        Runnable restoreLevels = JdkLoggerGate.enableAllLevels();
         return () -> {
             restoreLevels.run();
             undo.run();
@@ -80,7 +90,7 @@ public final class ProtocolOutput {
     }
 
     /** Whether a receiver wants what this thread logs now, whatever its level. */
-    public static boolean wantsAllLevels() {
+    static boolean wantsAllLevels() {
         if (!isInstalled || (ofRuns == null && OF_THREAD.get() == null)) {
             return false;
         }
@@ -88,7 +98,13 @@ public final class ProtocolOutput {
         return receiver != null && !receiver.equals(NOWHERE);
     }
 
-    private static @Nullable Consumer<String> diversion() {
+    /** Whether what this thread logs now is dropped. */
+    static boolean isMuted() {
+        return NOWHERE.equals(diversion());
+    }
+
+    /** The receiver of what this thread writes now; null if that goes its usual way. */
+    static @Nullable Consumer<String> diversion() {
         Consumer<String> ofThread = OF_THREAD.get();
         if (ofThread != null) {
             return ofThread;
