@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.lockstep.PrintedLines;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +27,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
  * A copy of an algorithm in which small cases reach what only large ones reach in the original. Code behind {@code
  * log.size() > 1000} runs in no small case, but the same code behind {@code log.size() > 2} does, and so does the code
  * behind {@code log.size() <= 1000}. A copy has small numbers in place of large ones, or forces branches, or is unchanged.
+ * Every copy runs with {@linkplain AllLogLevels all log levels} on.
  */
 @NullMarked
 public final class MiniatureProtocol {
@@ -69,6 +72,11 @@ public final class MiniatureProtocol {
                 .toList();
         return Optional.of(new MiniatureProtocol(original, trace, scaling, more))
                 .filter(any -> new EditableCode(original, trace).isChangeable(wanted.at()));
+    }
+
+    /** Whether the code logs, so that its copies run with all log levels on. */
+    public boolean enablesLogLevels() {
+        return PrintedLines.mayLog(original.type());
     }
 
     /** The copy; empty if it is no protocol, or its constructor needs arguments that are not known. */
@@ -128,8 +136,11 @@ public final class MiniatureProtocol {
         ClassFiles.withFrames(ProbeCalls.class).accept(calls);
         read.put(ClassCopies.fileOf(ProbeCalls.class.getName()), calls.toByteArray());
 
+        UnaryOperator<byte[]> levels = enablesLogLevels() ? AllLogLevels::enabledIn : UnaryOperator.identity();
         ClassLoader loader = new ClassCopies(
-                original.type(), read, (file, bytes) -> BranchProbes.withLoopProbes(probed.getOrDefault(file, bytes)));
+                original.type(),
+                read,
+                (file, bytes) -> BranchProbes.withLoopProbes(levels.apply(probed.getOrDefault(file, bytes))));
         ObjIntConsumer<Integer> listener = probes::pass;
         loader.loadClass(ProbeCalls.class.getName())
                 .getMethod("listen", ObjIntConsumer.class)
@@ -145,6 +156,7 @@ public final class MiniatureProtocol {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return "a copy of the code" + scaling.map(it -> " with " + it).orElse("")
-                + (forced.isEmpty() ? "" : " that forces a branch at " + places);
+                + (forced.isEmpty() ? "" : " that forces a branch at " + places)
+                + (enablesLogLevels() ? " (all log levels on)" : "");
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
  *   <li>An unchanged copy runs random cases until it has taken every branch several times. For most algorithms the survey
  *       ends here.
  *   <li>If the code has large numbers, copies with small ones are validated in full.
+ *   <li>If the code logs, the unchanged copy is validated in full, since all copies run with every log level on.
  *   <li>Each branch that was rare or not taken is forced in a copy of its own. Outer branches come first, and an inner
  *       one is forced in the copy that came to its test most often.
  *   <li>If a branch is still not taken, the unchanged copy is validated in full, with the solver's cases and long runs.
@@ -45,7 +46,7 @@ final class BranchSurvey {
     /**
      * What a survey has left open. Outcomes are given by their positions in the trace, since lines are no part of a key.
      *
-     * @param leftOut a note for each copy with small numbers that could not be compared
+     * @param leftOut a note for each copy with small numbers or all log levels that could not be compared
      * @param unreached the outcomes that no copy took, except those that lie behind another of them
      * @param isBlind whether some code that was proved is in no copy, so that nothing is known of its branches
      */
@@ -81,17 +82,24 @@ final class BranchSurvey {
         if (!outcomes.isEmpty()) {
             sampleUnchanged(unchanged);
         }
-        List<String> leftOut = MiniatureProtocol.scaled(original.protocol(), trace).stream()
+        List<String> leftOut = new ArrayList<>();
+        MiniatureProtocol.scaled(original.protocol(), trace).stream()
                 .filter(copy -> !isValidated(copy, original.withFewerCases(), CopyValidation.SHORT_RUNS))
                 .map(copy -> "code that only large numbers reach may not be validated, since " + copy
                         + " cannot be made or read")
-                .toList();
+                .forEach(leftOut::add);
+        if (unchanged.enablesLogLevels() && !isValidated(unchanged, original, CopyValidation.SHORT_RUNS)) {
+            leftOut.add("code that only some log levels run may not be validated, since " + unchanged
+                    + " cannot be made or read");
+        }
         forceRareOutcomes();
         if (!reached.containsAll(outcomes)) {
             isValidated(unchanged, original, CopyValidation.LONG_RUNS);
         }
         return new Findings(
-                leftOut, unreached(), outcomes.size() < trace.outcomes().size());
+                List.copyOf(leftOut),
+                unreached(),
+                outcomes.size() < trace.outcomes().size());
     }
 
     /** Runs random cases until all outcomes are common. A copy lacks those of a specification that is not its class's. */
@@ -124,7 +132,8 @@ final class BranchSurvey {
     }
 
     private boolean isValidated(MiniatureProtocol miniature, ReadProtocol<?> like, CopyValidation.Runs runs) {
-        return CopyValidation.of(miniature, like, trace.hasLargeClaims(), copy -> {
+        boolean hasClaims = trace.hasLargeClaims() || miniature.enablesLogLevels();
+        return CopyValidation.of(miniature, like, hasClaims, copy -> {
                     copy.validate();
                     copy.run(runs);
                     return new Tried(miniature, copy.probes(), Map.of());

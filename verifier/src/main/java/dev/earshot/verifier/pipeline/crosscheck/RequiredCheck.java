@@ -42,7 +42,10 @@ public enum RequiredCheck {
     /** The premises that the verifier adds to obligations hold on executed steps with extreme values. */
     PREMISES(Target.READING, PremiseCrossCheck::new),
 
-    /** Copies of the code with small numbers or forced branches are read rightly too, so that each branch is reached. */
+    /**
+     * Copies of the code with small numbers or forced branches are read rightly too, so that each branch is reached. They run
+     * with all log levels on.
+     */
     MINIATURES(Target.READING, MiniatureCrossCheck::new),
 
     /** If the user names a second solver: neither that solver nor the kernel rejects a proof. */
