@@ -153,6 +153,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
      * those invariants, the rest must have short proofs: a counterexample to induction would only show what was left out.
      */
     private Optional<Result<P>> runWithoutFalseInvariants(Map<String, Trace> broken) {
+        prover.noteOverruled(broken.keySet());
         List<ClaimReport> refuted = FalseInvariants.among(broken, context);
         if (refuted.isEmpty() || !triedWithout.addAll(broken.keySet())) {
             return Optional.empty();

@@ -33,6 +33,7 @@ public final class VerificationScheduler implements AutoCloseable {
     private final List<Prover> provers = new ArrayList<>();
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private final EffortMeter meter = new EffortMeter();
+    private final OverruledProofs overruled = new OverruledProofs();
     private final AtomicInteger known = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
 
@@ -58,6 +59,11 @@ public final class VerificationScheduler implements AutoCloseable {
     @SuppressWarnings("exports")
     public AttemptTrace attempts() {
         return attempts;
+    }
+
+    /** The proofs that counterexamples have overruled, in any system or part of the verification. */
+    public OverruledProofs overruled() {
+        return overruled;
     }
 
     /** A task that reports its name when it is done. It has not been queued. */

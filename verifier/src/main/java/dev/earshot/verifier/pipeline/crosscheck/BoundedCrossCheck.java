@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
@@ -11,7 +12,8 @@ import java.util.Set;
 
 /**
  * Requires that every proved obligation has been through the bounded check. That search runs with the proofs, where its
- * counterexample overrules a proof, since it also settles most false obligations.
+ * counterexample overrules a proof, since it also settles most false obligations. If the code follows that
+ * counterexample, the verdict is right but the proof was not, and the report says that Earshot has a bug.
  */
 final class BoundedCrossCheck implements CrossCheck {
     @Override
@@ -38,7 +40,15 @@ final class BoundedCrossCheck implements CrossCheck {
             gaps.add("the bounded check gave up, or skipped large integers, for " + incomplete + " of " + decided.size()
                     + " obligations, whose proofs stand without it");
         }
-        return CheckResult.of(gaps);
+        List<String> bugs = proofs.context().scheduler.overruled().byExecution().stream()
+                .map(BoundedCrossCheck::onOverruled)
+                .toList();
+        return CheckResult.of(gaps, ReportNotes.NONE.andBugs(bugs).andSelfChecks(gaps));
+    }
+
+    private static String onOverruled(String name) {
+        return "Earshot has a bug: it found a proof of \"" + name + "\", but the running code contradicts that proof;"
+                + " other proofs may be wrong too, so please report it with the algorithm";
     }
 
     /** How many obligations would have cost too much with the usual range of integers. */

@@ -9,6 +9,7 @@ import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.CounterexampleVerdicts.Shown;
@@ -108,11 +109,44 @@ public final class ObligationProver {
                 new ProofsByPremises(session, prover, options.proving(), results),
                 obligations,
                 infers,
-                options.quick());
+                options.quick(),
+                (form, found) -> scheduler.overruled().add(form.single().name(), () -> isExecuted(form, found)));
         this.store = new StoredAttempts(session, options, results, shortAttempts);
         this.verdicts = new ObligationVerdicts(session, className);
         this.single =
                 new SingleObligationProver(session, prover, options, shortAttempts, store, verdicts, counterexamples);
+    }
+
+    private boolean isExecuted(ObligationForm form, Outcome.Refuted counterexample) {
+        Verdict verdict = counterexamples
+                .of(form.single(), form.composed(), counterexample)
+                .verdict();
+        return verdict instanceof Verdict.Refuted || verdict instanceof Verdict.NotInductive;
+    }
+
+    /**
+     * Sets runs against the proofs that were found before. These proofs get no bounded check, since the obligations of a
+     * broken claim are passed over or left out.
+     *
+     * @param broken the claims that a run breaks
+     */
+    public void noteOverruled(Set<String> broken) {
+        for (String claim : broken) {
+            List<ProofObligation> support = obligations.stream()
+                    .filter(each -> each.kind() != Obligation.Kind.POSSIBLE)
+                    .filter(each -> each.isFoundation() || each.claim().equals(claim))
+                    .toList();
+            if (support.stream().anyMatch(each -> each.claim().equals(claim))
+                    && support.stream().allMatch(this::hasProved)) {
+                scheduler.overruled().add(claim, () -> true);
+            }
+        }
+    }
+
+    private boolean hasProved(ProofObligation obligation) {
+        return shortAttempts.hasProved(obligation)
+                || (ShortAttempts.appliesTo(obligation)
+                        && store.provedForm(obligation, Patience.WHOLE).isPresent());
     }
 
     /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */

@@ -16,6 +16,9 @@ import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +54,10 @@ final class ShortAttempts {
     private final ProofsByPremises store;
     private final boolean infers;
     private final boolean isQuick;
+    private final BiConsumer<ObligationForm, Outcome.Refuted> whenOverruled;
+
+    /** The obligations for which {@link #proof} has given one. */
+    private final Set<ProofObligation> proved = ConcurrentHashMap.newKeySet();
 
     /** Whether inference had found proofs when these attempts began. Later ones must not change which goals are searched together. */
     private final boolean hasMemory;
@@ -68,6 +75,7 @@ final class ShortAttempts {
     /**
      * @param infers whether inference follows, which cuts a composed form for less than most strategies cost
      * @param isQuick whether no proof is wanted
+     * @param whenOverruled is given each counterexample to a form that has a proof, perhaps several times
      */
     ShortAttempts(
             Session session,
@@ -75,7 +83,9 @@ final class ShortAttempts {
             ProofsByPremises store,
             List<ProofObligation> obligations,
             boolean infers,
-            boolean isQuick) {
+            boolean isQuick,
+            BiConsumer<ObligationForm, Outcome.Refuted> whenOverruled) {
+        this.whenOverruled = whenOverruled;
         this.session = session;
         this.prover = prover;
         this.store = store;
@@ -94,9 +104,23 @@ final class ShortAttempts {
 
     /** A short proof of the obligation, unless the bounded check has overruled it. One from inference comes first. */
     Optional<ShortProof> proof(ProofObligation obligation) {
-        return inferred(obligation)
+        Optional<ShortProof> proof = inferred(obligation)
                 .or(() -> standing(lastForm(obligation)))
                 .or(() -> continued.of(lastForm(obligation)));
+        proof.ifPresent(any -> proved.add(obligation));
+        return proof;
+    }
+
+    /** Whether the attempts so far have given a proof of the obligation. It makes none. */
+    boolean hasProved(ProofObligation obligation) {
+        return proved.contains(obligation);
+    }
+
+    /** The counterexample in a small group that overrules a proof of this form, if there is one. */
+    Optional<Outcome.Refuted> againstProofOf(ObligationForm form) {
+        Optional<Outcome.Refuted> refuted = small(form).flatMap(SmallGroups::refuted);
+        refuted.ifPresent(found -> whenOverruled.accept(form, found));
+        return refuted;
     }
 
     /** The proof that the search for invariants has found from fewer hypotheses, unless it is overruled. */
@@ -127,10 +151,11 @@ final class ShortAttempts {
             return Optional.empty();
         }
         List<Labelled> premises = form.sequent().hypotheses();
-        return Optional.of(
-                isSearchedTogether(form)
-                        ? searchedTogether.of(premises).get(together(premises).indexOf(form))
-                        : searchedAlone.of(form));
+        SmallGroups small = isSearchedTogether(form)
+                ? searchedTogether.of(premises).get(together(premises).indexOf(form))
+                : searchedAlone.of(form);
+        small.refuted().filter(any -> proofOf(form).isPresent()).ifPresent(found -> whenOverruled.accept(form, found));
+        return Optional.of(small);
     }
 
     /**

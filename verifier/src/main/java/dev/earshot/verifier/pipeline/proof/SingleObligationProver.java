@@ -122,11 +122,7 @@ final class SingleObligationProver {
     private Outcome briefly(ObligationForm form) {
         Outcome outcome = ProofSearch.Goal.briefly(prover, form.sequent());
         return outcome instanceof Outcome.Proved
-                ? shortAttempts
-                        .small(form)
-                        .flatMap(SmallGroups::refuted)
-                        .map(Outcome.class::cast)
-                        .orElse(outcome)
+                ? shortAttempts.againstProofOf(form).map(Outcome.class::cast).orElse(outcome)
                 : outcome;
     }
 

@@ -1,0 +1,33 @@
+package dev.earshot.verifier.pipeline.proof;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.store.TaskResultCache;
+import java.util.List;
+
+/** A fault of the prover, for tests of the checks that are to catch one. */
+public final class PlantedProofs {
+    private PlantedProofs() {}
+
+    /** Stores a short proof of each obligation of the claim, true or not. Such a proof has not had its bounded check. */
+    public static void store(Protocol<?> protocol, String claim, Options options, ProofStore store) {
+        Prover prover = new Prover(options.proving());
+        Session session =
+                new Session(Reader.create().read(protocol).orElseThrow().model(), prover);
+        ProofsByPremises proofs =
+                new ProofsByPremises(session, prover, options.proving(), new TaskResultCache(store, () -> false));
+        Sequent trivial = new Sequent("trivial", List.of(), new Sequent.Labelled("true", Literal.TRUE));
+        Outcome.Proved any = new ProofSearch.Goal(prover, trivial).glance().orElseThrow();
+        session.proofObligations().stream()
+                .filter(obligation -> obligation.claim().equals(claim))
+                .forEach(obligation -> proofs.keep(new ObligationForm(obligation), any));
+    }
+}
