@@ -71,10 +71,10 @@ class MutedLoggersTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Decide());
+            return List.of(new DecideInput());
         }
 
-        final class Decide extends Round<Integer> {
+        final class DecideInput extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
                 out.broadcast(x);
@@ -95,13 +95,12 @@ class MutedLoggersTest {
         }
     }
 
-    /** Runs the test's code as its {@code init}, and starts with the number that this gives. */
+    /** Does one of several things as its {@code init}. */
     static final class Caller extends DecidingProcess<Integer, Integer> {
         static final org.slf4j.Logger LOG = LoggerFactory.getLogger(PARENT + ".caller");
         final Step step;
         int x;
 
-        /** Enum constants are immutable, as a final field must be. */
         enum Step {
             NOTHING,
             ONE,

@@ -24,6 +24,7 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
     }
 
     /** Adds the gate, unless that is done or SLF4J writes to another library. */
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     static void install() {
         ILoggerFactory factory;
         // while another thread initialises SLF4J under this lock, the factory is a substitute
