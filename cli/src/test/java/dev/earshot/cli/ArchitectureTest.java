@@ -55,8 +55,6 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule no_other_library_is_seen = classes()
-            .that()
-            .doNotHaveSimpleName("ProtocolLogFilter")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
