@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.api.RecordAttachment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 
@@ -145,6 +147,35 @@ public record Trace(
     /** The algorithm whose execution gave the states; empty if they were copied, or put together in another way. */
     public Optional<Protocol<?>> protocol() {
         return RecordAttachment.of(states, Protocol.class).map(it -> (Protocol<?>) it);
+    }
+
+    /**
+     * This trace as a lasso: the rounds from this index of the schedule to its end can repeat for ever without reaching
+     * the goal. The caller has checked that. A trace that is rebuilt from a copy of {@link #fields()} loses the loop.
+     *
+     * @throws IllegalArgumentException if the trace has a violation, or no round has this index
+     * @hidden
+     */
+    @Internal
+    public Trace withLoop(int start) {
+        if (violation.isPresent()) {
+            throw new IllegalArgumentException("a run that ends in a violation has no loop");
+        }
+        if (start < 0 || start >= schedule.rounds().size()) {
+            throw new IllegalArgumentException("a loop cannot start at index " + start + " of "
+                    + schedule.rounds().size() + " rounds");
+        }
+        return new Trace(schedule, RecordAttachment.attach(fields, start), states, violation);
+    }
+
+    /**
+     * The index in the schedule of the first round that repeats; empty unless this trace is a lasso.
+     *
+     * @hidden
+     */
+    @Internal
+    public OptionalInt loop() {
+        return RecordAttachment.of(fields, Integer.class).map(OptionalInt::of).orElseGet(OptionalInt::empty);
     }
 
     private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {
