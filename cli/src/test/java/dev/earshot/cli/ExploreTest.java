@@ -144,7 +144,7 @@ class ExploreTest {
                                 "replay",
                                 "target/earshot/explore-OneThirdRule-all-decide-after-two-good-rounds-for-ever.itf.json")
                         .out())
-                .contains("REPLAYED 1 round")
+                .contains("REPLAYED 1 round", "  -- round 1 can repeat forever without reaching the goal --\n")
                 .endsWith(" rounds=1 same=true\n");
     }
 

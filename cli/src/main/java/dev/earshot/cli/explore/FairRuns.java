@@ -6,6 +6,7 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.account.ClaimStatus;
 import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
@@ -117,7 +118,7 @@ record FairRuns(
                     .notes()
                     .forEach(note -> text.append("  note: ").append(note).append('\n'));
             if (cycle.found() instanceof FairCycle.Found found) {
-                text.append(found.trace().table());
+                text.append(RunTable.of(found.trace()));
                 cycle.replay()
                         .ifPresent(command ->
                                 text.append("  replay:  ").append(command).append('\n'));
@@ -190,9 +191,7 @@ record FairRuns(
 
     private static TestSuite.Case test(Cycle cycle) {
         String text = cycle.more() + "\n"
-                + (cycle.found() instanceof FairCycle.Found found
-                        ? found.trace().table()
-                        : "")
+                + (cycle.found() instanceof FairCycle.Found found ? RunTable.of(found.trace()) : "")
                 + cycle.replay().map(command -> "replay:  " + command + "\n").orElse("");
         return switch (cycle.status()) {
             case HOLDS -> ExplorationTests.passed(cycle.termination(), text);

@@ -28,6 +28,7 @@ import java.util.Optional;
  * What a replay showed.
  *
  * @param trace the run in lock-step
+ * @param shown the same, but of a lasso all rounds, also those after a claim broke
  * @param window the part that the text shows
  * @param onAkka how the run on Akka differs from it; empty if it does not, or was not asked for
  * @param fromRecord how the run in lock-step differs from what was recorded
@@ -39,6 +40,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         Path file,
         ReplayCommand.Place place,
         Trace trace,
+        Trace shown,
         StepRange window,
         Optional<String> onAkka,
         Optional<String> fromRecord,
@@ -68,7 +70,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        Answer answer = new Answer(exit, text(table(trace, window, tableWidth)), data(trace.table()), summary(refuted));
+        Answer answer = new Answer(exit, text(table(shown, window, tableWidth)), data(shown.table()), summary(refuted));
         if (refuted) {
             return ObservedRunVerdicts.refuted(
                     protocol, trace.violation().orElseThrow().claim(), answer);
@@ -93,7 +95,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     }
 
     private int rounds() {
-        return trace.schedule().rounds().size();
+        return shown.schedule().rounds().size();
     }
 
     private String text(String table) {
@@ -101,6 +103,9 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         text.append(refutation()
                 .map(it -> it.textOfReplay(isOnAkka() ? "executed on Akka" : "executed", table))
                 .orElseGet(() -> unrefuted(table)));
+        if (shown.loop().isPresent()) {
+            text.append("  note: ").append(lasso()).append('\n');
+        }
         onAkka.ifPresent(it -> text.append("  the run on Akka differs from the lock-step run shown here: ")
                 .append(it)
                 .append('\n'));
@@ -110,6 +115,13 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         edit.ifPresent(it ->
                 notes(it).forEach(note -> text.append("  note: ").append(note).append('\n')));
         return text.toString();
+    }
+
+    /** A replay cannot tell that a loop goes on, so the note says who did. */
+    private String lasso() {
+        int broken = trace.schedule().rounds().size();
+        return "the run is a lasso, as the search that recorded it found; the replay went through its loop once"
+                + (broken < rounds() ? ", and checked no claim after the violation in round " + broken : "");
     }
 
     private List<String> notes(Edit edit) {
@@ -151,6 +163,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         data.put("rounds", rounds());
         data.put("takenUp", trace.schedule().start().map(Moment::round).orElse(null));
         data.put("table", table.lines().toList());
+        shown.loop().ifPresent(start -> data.put("loop", start));
         data.put("difference", onAkka.or(() -> fromRecord).orElse(null));
         migration.ifPresent(it -> data.put("migration", it));
         edit.ifPresent(it -> data.put("edited", true));

@@ -15,6 +15,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.itf.ItfFile;
+import dev.earshot.specs.itf.RecordedLasso;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -105,24 +106,31 @@ public final class ReplayCommand extends Question {
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
         Protocols.noteOverridden(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
-        return replayed(console, protocol, recorded.decode(protocol), recorded.migration(protocol));
+        Recording recording = recorded.decode(protocol);
+        return replayed(console, protocol, recording, recorded.lasso(recording), recorded.migration(protocol));
     }
 
     private <P extends RoundProcess<?, ?>> Answer replayed(
-            Console console, Protocol<P> protocol, Recording recording, Optional<String> migration)
+            Console console,
+            Protocol<P> protocol,
+            Recording recording,
+            Optional<RecordedLasso> lasso,
+            Optional<String> migration)
             throws InterruptedException {
         boolean edited = byHand || edits.any();
         Schedule asked = edits.applied(recording.schedule());
         Schedule schedule = edited ? asked.withoutImpossibleAlterations(protocol) : asked;
         Trace trace = executed(protocol, schedule, recording.violation());
+        Optional<Trace> whole = lasso.filter(any -> !byHand).map(it -> it.executed(protocol));
         Optional<String> fromRecord = byHand
                 ? Optional.empty()
-                : recording.firstDifference(
-                        edited ? executed(protocol, recording.schedule(), recording.violation()) : trace);
-        StepRange window = outputs.window(trace.schedule());
-        outputs.write(console, protocol, trace, window);
-        StepPrints.show(prints(console), protocol, trace.schedule(), window);
-        Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
+                : recording.firstDifference(whole.orElseGet(
+                        () -> edited ? executed(protocol, recording.schedule(), recording.violation()) : trace));
+        Trace shown = whole.filter(it -> !edited && it.loop().isPresent()).orElse(trace);
+        StepRange window = outputs.window(shown.schedule());
+        outputs.write(console, protocol, shown, window);
+        StepPrints.show(prints(console), protocol, shown.schedule(), window);
+        Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, shown) : Optional.empty();
         Optional<ReplayAnswer.Edit> edit =
                 edited ? Optional.of(ReplayAnswer.Edit.of(asked, schedule, trace)) : Optional.empty();
         return new ReplayAnswer<>(
@@ -130,6 +138,7 @@ public final class ReplayCommand extends Question {
                         file,
                         place,
                         trace,
+                        shown,
                         window,
                         onAkka,
                         fromRecord,

@@ -103,6 +103,8 @@ export function picture(view) {
   const compared = Boolean(view.comparison);
   return [
     stepper(view),
+    view.marked.length > 0 && div({ class: 'bar', id: 'marked' },
+      view.marked.map(({ first, text }) => action(text, () => goTo(first), { class: 'link' }))),
     div({ class: 'sheet', key: 'sheet', tabindex: 0, role: 'group', 'aria-label': 'Space-time diagram' },
       first > 0 && action('↑ Earlier rounds', () => goTo(first), { class: 'more' }),
       div({ class: 'diagrams' },

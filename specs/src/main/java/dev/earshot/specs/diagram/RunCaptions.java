@@ -79,6 +79,10 @@ final class RunCaptions {
         if (!got.isEmpty()) {
             parts.add((known ? "got " : "heard ") + processes(got, run.n()));
         }
+        PidSet silent = silent(run, step, p);
+        if (!silent.isEmpty()) {
+            parts.add("silent " + processes(silent, run.n()));
+        }
         if (!lost.isEmpty()) {
             parts.add((known ? "lost " : "not heard ") + processes(lost, run.n()));
         }
@@ -87,6 +91,11 @@ final class RunCaptions {
             parts.add("not heard " + processes(absent, run.n()));
         }
         return parts;
+    }
+
+    /** Those who are heard of and send nothing, in a marked round: its condition counts them. Else nobody. */
+    static PidSet silent(RunView run, RunStep step, Pid p) {
+        return run.marksOf(step).isEmpty() ? PidSet.empty() : step.senders(p, Fate.SILENT);
     }
 
     /** Each content that arrived in place of another, as in {@code p1 altered to 7}. */

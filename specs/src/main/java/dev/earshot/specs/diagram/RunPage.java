@@ -82,6 +82,10 @@ public final class RunPage {
         out.append("\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"")
                 .append(XmlEscaper.attribute(RunCaptions.title(run)));
         out.append("\">\n<p class=\"note\">").append(part());
+        run.marked()
+                .forEach(it -> out.append("<b>")
+                        .append(escaped(capitalised(it.sentence(run))))
+                        .append(".</b> "));
         out.append("Click a round, then step with the arrow keys.</p>\n").append(diagram.legend());
         for (int i = window.firstStep(); i <= window.lastStep(); i++) {
             String name =
@@ -94,6 +98,10 @@ public final class RunPage {
             panel(i);
         }
         return out.append("</div>\n").toString();
+    }
+
+    private static String capitalised(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 
     /** Says so if something is left out. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -28,6 +29,8 @@ import java.util.stream.IntStream;
  *   2 Propose  | sends 0 to all         |                        |
  *              | got p0; x=0            | lost p0                | got p0; x=0
  * </pre>
+ *
+ * <p>A line announces {@link MarkedRounds}. In those, a process also lists the silent ones that it hears of.
  */
 public final class RunTable {
     /** How many columns a table takes at most, unless a terminal has another width. */
@@ -116,7 +119,27 @@ public final class RunTable {
     }
 
     private String text() {
-        return columns().orElseGet(this::list);
+        return columns().orElseGet(this::list)
+                + (showsSilent() ? "  silent: in the heard-of set, but with no message for this process\n" : "");
+    }
+
+    private boolean showsSilent() {
+        for (RunStep step : run.steps().subList(window.firstStep(), window.lastStep() + 1)) {
+            for (Pid p : window.processes()) {
+                if (!RunCaptions.silent(run, step, p).isEmpty()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The lines above the first of some marked rounds that is shown; empty for other rounds. */
+    private String announcement(int index) {
+        return run.marked().stream()
+                .filter(it -> it.contains(index) && (index == it.first() || index == window.firstStep()))
+                .map(it -> "  -- " + it.sentence(run) + " --\n")
+                .collect(Collectors.joining());
     }
 
     /** The line below the round in which the first invariant breaks; empty for other rounds. */
@@ -155,6 +178,7 @@ public final class RunTable {
         ValueInterner<String> shared = new ValueInterner<>();
         int[] widths = new int[count + 1];
         for (int i = window.firstStep(), measured = 0; i <= window.lastStep(); i++) {
+            marks.merge(rows.size() - 1, announcement(i), String::concat);
             rows(i, blocks, most)
                     .forEach(row ->
                             rows.add(List.copyOf(row.stream().map(shared::of).toList())));
@@ -213,7 +237,8 @@ public final class RunTable {
     private String list() {
         StringBuilder text = new StringBuilder();
         for (int i = window.firstStep(); i <= window.lastStep(); i++) {
-            text.append("  ")
+            text.append(announcement(i))
+                    .append("  ")
                     .append(String.join(
                             ", ", heading(i).stream().map(String::strip).toList()))
                     .append('\n');

@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -20,6 +21,7 @@ import java.util.function.IntConsumer;
  * @param violation what the run is a counterexample to, in its last step
  * @param source how much is known
  * @param synchronous whether it matters who is heard of even if they send nothing, since that tells who has crashed
+ * @param marked the good rounds that miss their goal, and the loop of a lasso; one of each at most
  */
 public record RunView(
         Schedule schedule,
@@ -27,7 +29,8 @@ public record RunView(
         List<RunStep> steps,
         Optional<Violation> violation,
         Source source,
-        boolean synchronous) {
+        boolean synchronous,
+        List<MarkedRounds> marked) {
     /** Where a view comes from. */
     public enum Source {
         /** An algorithm that decides. */
@@ -42,6 +45,7 @@ public record RunView(
     public RunView {
         fields = List.copyOf(fields);
         steps = List.copyOf(steps);
+        marked = List.copyOf(marked);
     }
 
     /**
@@ -85,11 +89,30 @@ public record RunView(
     }
 
     private static RunView of(Optional<Protocol<?>> algorithm, Trace trace, List<String> rounds, boolean truths) {
-        return algorithm
+        RunView run = algorithm
                 .filter(protocol ->
                         trace.violation().filter(Violation::isIndeterminate).isEmpty())
                 .flatMap(protocol -> repeated(protocol, trace, truths))
                 .orElseGet(() -> StatesOnlyView.view(algorithm, trace, rounds));
+        return trace.loop().isPresent() ? run.withLoop(trace.loop().getAsInt()) : run;
+    }
+
+    /** This run as a lasso whose loop begins at this index of the schedule. */
+    public RunView withLoop(int start) {
+        List<MarkedRounds> more = new ArrayList<>(marked);
+        more.add(MarkedRounds.loop(schedule, start));
+        return new RunView(schedule, fields, steps, violation, source, synchronous, more);
+    }
+
+    /** The rounds that repeat, if the run is a lasso. */
+    public Optional<MarkedRounds> loop() {
+        return marked.stream().filter(it -> it.kind() == MarkedRounds.Kind.LOOP).findFirst();
+    }
+
+    /** The marks of one of the steps. */
+    List<MarkedRounds> marksOf(RunStep step) {
+        int index = step.round() - steps.get(0).round();
+        return marked.stream().filter(it -> it.contains(index)).toList();
     }
 
     /** Empty if the code does something else this time, since its messages would be those of another run. */

@@ -93,6 +93,9 @@ final class RunViewRecorder<P extends RoundProcess<?, ?>> {
                 break;
             }
         }
+        Optional<MarkedRounds> good = violation
+                .flatMap(it -> MarkedRounds.goodRounds(protocol.spec(), it, steps.size() - 1))
+                .or(() -> truths.flatMap(StepwiseEvaluator::firstMissedGoal));
         return new RunView(
                 schedule.with(coins.made()),
                 protocol.fields().names(),
@@ -101,7 +104,8 @@ final class RunViewRecorder<P extends RoundProcess<?, ?>> {
                 DecidingProcess.class.isAssignableFrom(protocol.type())
                         ? RunView.Source.DECIDING
                         : RunView.Source.OUTPUTTING,
-                protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS);
+                protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS,
+                good.stream().toList());
     }
 
     /** Returns whether the run can go on. */

@@ -19,9 +19,10 @@ import java.util.Set;
  */
 public final class SpaceTimeSvg {
     private static final String STYLE = XmlEscaper.resource("diagram.css");
+    private static final String MARKS = XmlEscaper.resource("marks.css");
 
     /** The style of {@link #inline} diagrams, light and dark. A page may override its variables {@code --run-*}. */
-    public static final String CSS = STYLE + XmlEscaper.resource("pointing.css");
+    public static final String CSS = STYLE + MARKS + XmlEscaper.resource("pointing.css");
 
     /** Arrows between more processes would hide each other, so the boxes say what arrived. */
     private static final int MOST_WITH_ARROWS = 9;
@@ -142,8 +143,9 @@ public final class SpaceTimeSvg {
                 + run.violation()
                         .map(it -> ", which breaks \"" + it.claim() + "\"")
                         .orElse("");
+        String style = run.marked().isEmpty() ? STYLE : STYLE + MARKS;
         String head =
-                interactive ? "" : "<title>" + XmlEscaper.escaped(title) + "</title>\n<style>\n" + STYLE + "</style>\n";
+                interactive ? "" : "<title>" + XmlEscaper.escaped(title) + "</title>\n<style>\n" + style + "</style>\n";
         return "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"earshot-run\"" + size(height)
                 + " role=\"img\" aria-label=\"" + XmlEscaper.attribute(title) + "\">\n" + head
                 + "<rect class=\"paper\" width=\"100%\" height=\"100%\" rx=\"6\"/>\n" + out + "</svg>\n";
@@ -170,6 +172,10 @@ public final class SpaceTimeSvg {
         }
         if (isRound) {
             path(step.startsPhase() ? "phase" : "rule", "M" + MARGIN + " " + top + "H" + (width - MARGIN));
+        }
+        for (MarkedRounds marked : run.marksOf(step)) {
+            int x = marked.kind() == MarkedRounds.Kind.GOOD ? 2 : 6;
+            path("edge " + style(marked), "M" + x + " " + top + "V" + bottom);
         }
         lines(heading, MARGIN, top + 6);
         if (isRound && arrows) {
@@ -199,7 +205,12 @@ public final class SpaceTimeSvg {
         if (!step.coordinators().isEmpty()) {
             lines.add(new Line("coord " + RunCaptions.processes(step.coordinators(), run.n()), "note"));
         }
+        run.marksOf(step).forEach(marked -> lines.add(new Line(marked.label(), style(marked))));
         return lines.stream().map(line -> line.cut(LONGEST_HEADING)).toList();
+    }
+
+    private static String style(MarkedRounds marked) {
+        return marked.kind() == MarkedRounds.Kind.GOOD ? "good-round" : "loop";
     }
 
     private boolean hasPhases() {

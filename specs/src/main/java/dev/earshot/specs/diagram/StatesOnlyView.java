@@ -43,8 +43,16 @@ final class StatesOnlyView {
                     cells,
                     List.of()));
         }
+        Optional<MarkedRounds> good = protocol.flatMap(it ->
+                trace.violation().flatMap(broken -> MarkedRounds.goodRounds(it.spec(), broken, steps.size() - 1)));
         return new RunView(
-                trace.schedule(), trace.fields(), steps, trace.violation(), RunView.Source.STATES_ONLY, false);
+                trace.schedule(),
+                trace.fields(),
+                steps,
+                trace.violation(),
+                RunView.Source.STATES_ONLY,
+                false,
+                good.stream().toList());
     }
 
     private static ProcessStep cell(Trace trace, int step, int round, Pid p) {

@@ -31,6 +31,7 @@ final class StepwiseEvaluator<P extends RoundProcess<?, ?>> {
     private final int takenUp;
 
     private List<ClaimEvaluation> last = List.of();
+    private Optional<MarkedRounds> firstMissedGoal = Optional.empty();
 
     StepwiseEvaluator(Lockstep<P> run, boolean resumed) {
         this.run = run;
@@ -70,7 +71,16 @@ final class StepwiseEvaluator<P extends RoundProcess<?, ?>> {
 
     private Optional<Violation> failure(GoodPhases<P> phases, GoodPhaseWatch<P> watch) {
         boolean isFirst = run.hasStepped() && run.round() == takenUp + 1;
-        return watch.check(run).or(() -> isFirst ? watch.checkTakenUp(phases, run) : Optional.empty());
+        Optional<Violation> failure =
+                watch.check(run).or(() -> isFirst ? watch.checkTakenUp(phases, run) : Optional.empty());
+        int step = run.round() - Math.max(0, takenUp);
+        firstMissedGoal = firstMissedGoal.or(() -> failure.flatMap(it -> MarkedRounds.goodRounds(spec, it, step)));
+        return failure;
+    }
+
+    /** The first good rounds so far after which their claim was false. */
+    Optional<MarkedRounds> firstMissedGoal() {
+        return firstMissedGoal;
     }
 
     private List<ClaimEvaluation> evaluated() {

@@ -4,6 +4,7 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
@@ -50,6 +51,7 @@ public final class ItfFile {
     private final int first;
     private final Optional<String> violation;
     private final RecordedStates states;
+    private final Optional<Integer> loop;
     /** Only the first release wrote traces without the types of the variables. */
     private final boolean untyped;
 
@@ -70,11 +72,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_STOPS) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_LOOP) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_STOPS);
+                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_LOOP);
         }
         this.leastRound = written < ItfWriter.VERSION_WITH_COLLECTIONS ? Coins.INIT : Integer.MIN_VALUE;
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
@@ -116,6 +118,20 @@ public final class ItfFile {
             throw expect.failed(
                     expect.member(file, "states"), "there are no states; expected at least the initial one");
         }
+        this.loop = written < ItfWriter.VERSION_WITH_LOOP
+                ? Optional.empty()
+                : Optional.ofNullable(file.members().get("loop")).map(this::loop);
+    }
+
+    private int loop(Json json) {
+        if (violation.isPresent()
+                || states.rounds().isEmpty()
+                || states.fields().isEmpty()) {
+            throw expect.failed(
+                    json, "only a run with rounds, with states and without a violation has a loop; remove it");
+        }
+        return expect.integer(
+                json, "the state that starts the loop", 0, states.rounds().size() - 1);
     }
 
     /**
@@ -235,6 +251,17 @@ public final class ItfFile {
                 new Schedule(protocol, parameters, values, coordinators, coins, transmitted(algorithm), moment);
         Recording recording = new Recording(schedule, violation, states.fields(), states.values());
         return migration(algorithm).isPresent() ? DecisionFieldMigration.migrated(recording, algorithm) : recording;
+    }
+
+    /**
+     * The run with its loop; empty if the file has none.
+     *
+     * @param recording what {@link #decode} gave
+     * @hidden
+     */
+    @Internal
+    public Optional<RecordedLasso> lasso(Recording recording) {
+        return loop.map(index -> new RecordedLasso(recording, index));
     }
 
     /** How {@link #decode} adapts the recorded states to the fields of the algorithm; empty if it does not. */

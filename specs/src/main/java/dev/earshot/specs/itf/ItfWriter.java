@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -56,13 +57,16 @@ public final class ItfWriter {
     /** The version for observed runs, whose stopped processes an earlier reader would let go on. */
     static final int VERSION_WITH_STOPS = 5;
 
+    /** The version for lassos, which an earlier reader would cut where their good rounds miss the goal. */
+    static final int VERSION_WITH_LOOP = 6;
+
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
     private ItfWriter() {}
 
     /** The trace of the algorithm with its states, as text. */
     public static String write(Protocol<?> protocol, Trace trace) {
-        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), false);
+        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), trace.loop(), false);
     }
 
     /**
@@ -71,12 +75,12 @@ public final class ItfWriter {
      * and lists their variables in {@code #meta.untagged}.
      */
     public static String writeTagged(Protocol<?> protocol, Trace trace) {
-        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), true);
+        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), trace.loop(), true);
     }
 
     /** The schedule of the algorithm without states, as text. */
     public static String write(Protocol<?> protocol, Schedule schedule) {
-        return text(protocol, schedule, List.of(), List.of(), Optional.empty(), false);
+        return text(protocol, schedule, List.of(), List.of(), Optional.empty(), OptionalInt.empty(), false);
     }
 
     /** Writes the trace to a file, replacing its contents. */
@@ -95,6 +99,7 @@ public final class ItfWriter {
             List<String> fields,
             List<List<List<Object>>> states,
             Optional<Violation> violation,
+            OptionalInt loop,
             boolean tagged) {
         RoundOrder order = protocol.roundOrder();
         List<String> variables = variables(fields);
@@ -102,7 +107,15 @@ public final class ItfWriter {
         List<ApalacheTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
         file.put(
                 "#meta",
-                meta(protocol, schedule, violation, variables, types, tagged, hasCollections(schedule, states)));
+                meta(
+                        protocol,
+                        schedule,
+                        violation,
+                        loop.isPresent(),
+                        variables,
+                        types,
+                        tagged,
+                        hasCollections(schedule, states)));
         file.put("vars", Json.array(variables.stream().map(Json::text).toList()));
         int first = schedule.start().map(Moment::round).orElse(0);
         int count = states.isEmpty() ? schedule.rounds().size() + 1 : states.size();
@@ -121,6 +134,7 @@ public final class ItfWriter {
             return Json.record(state);
         };
         file.put("states", Json.lazyArray(count, written));
+        loop.ifPresent(start -> file.put("loop", Json.number(start)));
         return Json.record(file).indented(3) + "\n";
     }
 
@@ -213,6 +227,7 @@ public final class ItfWriter {
             Protocol<?> protocol,
             Schedule schedule,
             Optional<Violation> violation,
+            boolean isLasso,
             List<String> variables,
             List<ApalacheTypes.Field> types,
             boolean tagged,
@@ -229,8 +244,9 @@ public final class ItfWriter {
         boolean hasCommonCoin = schedule.coins().stream().anyMatch(toss -> toss.round() < Coins.INIT);
         boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
         version = collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version;
-        replay.put("version", Json.number(observed ? VERSION_WITH_STOPS : version));
-        if ((collections || observed) && tags) {
+        version = observed ? VERSION_WITH_STOPS : version;
+        replay.put("version", Json.number(isLasso ? VERSION_WITH_LOOP : version));
+        if ((collections || observed || isLasso) && tags) {
             replay.put("tagged", Encoding.of(true));
         }
         replay.put("protocol", Json.text(schedule.protocol()));

@@ -103,7 +103,8 @@ class SpaceTimeSvgTest {
                 Collections.nCopies(10_001, one.steps().get(0)),
                 one.violation(),
                 one.source(),
-                false);
+                false,
+                List.of());
 
         assertThatThrownBy(() -> SpaceTimeSvg.file(run, StepRange.all(run)))
                 .hasMessage("10001 states of 10 processes are too many for a picture, which has at most 100000 boxes");

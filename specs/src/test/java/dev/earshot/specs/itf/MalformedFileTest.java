@@ -58,8 +58,8 @@ class MalformedFileTest {
                 wrong("'x': {'#map':[['p0',true],", "'y': {'#map':[['p0',true],", "26:5: the object has no member 'x'"),
                 wrong(
                         "'version': 1",
-                        "'version': 6",
-                        "7:18: version 6 of the format is unknown; this Earshot reads versions 1 to 5"),
+                        "'version': 7",
+                        "7:18: version 7 of the format is unknown; this Earshot reads versions 1 to 6"),
                 wrong(
                         "'earshot'",
                         "'other'",

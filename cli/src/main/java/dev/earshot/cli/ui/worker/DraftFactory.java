@@ -11,6 +11,7 @@ import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
@@ -81,11 +82,16 @@ final class DraftFactory {
         Protocol<?> protocol = Protocols.make(type, file.parameters());
         Recording recording = file.decode(protocol);
         ScheduleDraft draft = LoadedDraft.draft(protocol, recording.schedule());
-        return new Done(
-                difference(protocol, recording)
-                        .map(what -> "the code behaves differently from the recording '" + name + "': " + what)
-                        .orElse(""),
-                List.of(draft));
+        Optional<String> difference = difference(protocol, recording);
+        if (difference.isPresent()) {
+            return new Done(
+                    "the code behaves differently from the recording '" + name + "': " + difference.get(),
+                    List.of(draft));
+        }
+        ScheduleDraft opened = file.lasso(recording)
+                .map(lasso -> draft.withLoop(DraftLoop.of(lasso.loop(), RunView.of(lasso.executed(protocol)))))
+                .orElse(draft);
+        return new Done("", List.of(opened));
     }
 
     private static Optional<String> difference(Protocol<?> protocol, Recording recording) {

@@ -161,7 +161,9 @@ final class LoadedDraft {
     RunView executed() {
         if (executed == null) {
             Lockstep<?> before = protocol.sharesNothing() ? null : after(0);
-            executed = RunView.execute(protocol, schedule(draft.rounds().size()), progress);
+            RunView run = RunView.execute(protocol, schedule(draft.rounds().size()), progress);
+            DraftLoop loop = draft.loop();
+            executed = loop == null ? run : loop.markedIn(run);
             try {
                 Optional.ofNullable(before).ifPresent(Lockstep::refuseSharing);
             } catch (ProtocolException e) {

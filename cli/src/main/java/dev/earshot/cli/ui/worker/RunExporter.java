@@ -3,12 +3,14 @@ package dev.earshot.cli.ui.worker;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.diagram.ClaimEvaluation;
+import dev.earshot.specs.diagram.MarkedRounds;
 import dev.earshot.specs.diagram.ProcessStep;
 import dev.earshot.specs.diagram.RunPage;
 import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.diagram.SpaceTimeSvg;
 import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.itf.RecordedLasso;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
@@ -94,8 +96,13 @@ final class RunExporter {
         return trace.schedule().rounds().size() == run.schedule().rounds().size();
     }
 
-    /** Recorded states end at the violation, so a run that goes on after it is saved without them. */
+    /** Recorded states end at the violation, so a run that goes on after it is saved without them, unless it is a lasso. */
     private static Trace whole(Protocol<?> protocol, RunView run) {
+        Optional<MarkedRounds> loop = run.loop();
+        if (loop.isPresent()) {
+            return RecordedLasso.whole(protocol, run.schedule())
+                    .withLoop(loop.get().first() - 1);
+        }
         try {
             Trace trace = trace(protocol, run);
             return isWhole(trace, run) ? trace : new Trace(run.schedule(), List.of(), List.of(), trace.violation());

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol the name of the algorithm's class
  * @param start the state in which the run begins, unless that is the initial one
+ * @param loop that of a lasso; every edit drops it
  */
 public record ScheduleDraft(
         String protocol,
@@ -24,7 +25,8 @@ public record ScheduleDraft(
         List<Integer> coordinators,
         List<Coin> coins,
         List<Round> rounds,
-        @Nullable Start start)
+        @Nullable Start start,
+        @Nullable DraftLoop loop)
         implements Serializable {
     /** The largest n. */
     public static final int PROCESSES = 64;
@@ -105,6 +107,18 @@ public record ScheduleDraft(
         rounds = List.copyOf(rounds);
     }
 
+    /** A draft without a loop. */
+    public ScheduleDraft(
+            String protocol,
+            Map<String, Integer> parameters,
+            List<String> inputs,
+            List<Integer> coordinators,
+            List<Coin> coins,
+            List<Round> rounds,
+            @Nullable Start start) {
+        this(protocol, parameters, inputs, coordinators, coins, rounds, start, null);
+    }
+
     static void requireWithinLimits(int n, int rounds) {
         if (n > PROCESSES || rounds > ROUNDS || (long) n * n * rounds > MESSAGES) {
             throw new InputException("a run of " + n + " processes and " + rounds + " rounds is too large for the"
@@ -124,7 +138,7 @@ public record ScheduleDraft(
 
     /** The run cut after so many rounds. */
     public ScheduleDraft first(int count) {
-        return withRounds(rounds.subList(0, Math.min(count, rounds.size())));
+        return count < rounds.size() ? withRounds(rounds.subList(0, count)) : this;
     }
 
     /** The run as one in which nobody stops, since an edited run did not occur. */
@@ -144,6 +158,10 @@ public record ScheduleDraft(
 
     ScheduleDraft withChoices(List<Integer> leaders, List<Coin> tosses) {
         return new ScheduleDraft(protocol, parameters, inputs, leaders, tosses, rounds, start);
+    }
+
+    ScheduleDraft withLoop(DraftLoop found) {
+        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, start, found);
     }
 
     ScheduleDraft withStart(@Nullable Start other) {

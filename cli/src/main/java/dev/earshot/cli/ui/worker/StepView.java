@@ -77,6 +77,7 @@ final class StepView {
                             "window",
                             JsonBuilder.of("first", window.firstStep())
                                     .and("last", Math.min(window.lastStep(), run.last())))
+                    .and("marked", marked(run))
                     .and("executed", run.last())
                     .and("thrown", thrown(run))
                     .and("sharing", loaded.sharing())
@@ -84,6 +85,12 @@ final class StepView {
                     .and("state", at > run.last() ? null : state(run.steps().get(at)));
         }
         return json;
+    }
+
+    private static List<JsonBuilder> marked(RunView run) {
+        return run.marked().stream()
+                .map(it -> JsonBuilder.of("first", it.first()).and("text", it.sentence(run)))
+                .toList();
     }
 
     private @Nullable JsonBuilder start() {

@@ -12,9 +12,12 @@ import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.cli.ui.worker.WorkerChannel.Task;
 import dev.earshot.protocols.Catalog;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,26 @@ class TaskDispatcherTest {
         Done read = call(Task.READ, RequestForm.EMPTY.with("name", "saved").with("text", text));
         assertThat(read.text()).as("what differs from the recording").isEmpty();
         return read.drafts().get(0);
+    }
+
+    @Test
+    void a_lasso_keeps_its_loop_until_it_is_edited_or_its_states_change() throws IOException {
+        Path frozen = Path.of(System.getProperty("basedir", "."), "src/test/resources/lassos/version-6.itf.json");
+        draft = call(Task.READ, RequestForm.EMPTY.with("name", "lasso").with("text", Files.readString(frozen)))
+                .drafts()
+                .get(0);
+        ScheduleDraft opened = draft;
+
+        assertThat(view(0).at("/marked/0/text").asText())
+                .isEqualTo("round 1 can repeat forever without reaching the goal");
+        assertThat(savedAndRead()).isEqualTo(opened);
+
+        edit("add&count=1");
+        assertThat(view(0).get("marked")).isEmpty();
+
+        // as after a recompilation
+        draft = opened.withSetup(Map.of(), List.of("1", "1", "1")).withLoop(Objects.requireNonNull(opened.loop()));
+        assertThat(view(0).get("marked")).isEmpty();
     }
 
     @Test

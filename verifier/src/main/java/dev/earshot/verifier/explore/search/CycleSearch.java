@@ -218,7 +218,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
         if (at != entry || edges.size() == start) {
             edges.addAll(graph.path(at, -1, to -> component[to] == component[entry], to -> to == entry));
         }
-        return new FairCycle.Found(executed(edges, start), start, notes());
+        return new FairCycle.Found(executed(edges, start).withLoop(start), start, notes());
     }
 
     private Trace executed(List<Graph.Edge> edges, int start) {

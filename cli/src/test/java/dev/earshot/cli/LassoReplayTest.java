@@ -1,0 +1,145 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A saved lasso keeps its loop, and is replayed whole. */
+@NullMarked
+class LassoReplayTest {
+    private static final Path FROZEN = Path.of(
+                    System.getProperty("basedir", "."), "src/test/resources/lassos/version-6.itf.json")
+            .toAbsolutePath();
+
+    @TempDir
+    Path folder;
+
+    /** Flips a bit in every round, and is never done. */
+    public static final class Flipping extends RoundProcess<Boolean, Boolean> {
+        boolean bit;
+
+        @Override
+        protected void init(Boolean input) {
+            bit = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Flip());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Flip extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(bit);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                bit = !bit;
+            }
+        }
+
+        static final class Claims implements Specification<Flipping> {
+            @Override
+            public void specify(Spec<Flipping> spec) {
+                spec.termination("ends")
+                        .when(PerRound.complete())
+                        .then("done", g -> g.forAll(p -> p.output().isPresent()));
+            }
+        }
+    }
+
+    /** Three rounds, of which the last two repeat. The first one refutes the termination. */
+    private static String lasso() {
+        Protocol<?> protocol = Protocol.of(Flipping.class, Map.of());
+        Schedule schedule = new Schedule(
+                Flipping.class.getName(),
+                Map.of(),
+                List.of(true),
+                List.of(),
+                List.of(),
+                Collections.nCopies(3, HeardOfSets.complete(1)));
+        return ItfWriter.write(protocol, Trace.execute(protocol, schedule, "").withLoop(1));
+    }
+
+    private Ran replay(String trace, String... options) throws IOException {
+        Files.writeString(folder.resolve("lasso.itf.json"), trace);
+        return Ran.in(
+                folder,
+                Stream.concat(Stream.of("replay", "lasso.itf.json"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void a_lasso_is_shown_and_saved_whole_though_its_first_round_refutes_the_termination() throws IOException {
+        Ran ran = replay(lasso(), "--save", "again.itf.json");
+
+        assertThat(ran.out())
+                .contains(
+                        "REFUTED  Flipping.ends: done",
+                        "  -- rounds 2 to 3 can repeat forever without reaching the goal --\n  2 Flip",
+                        "  3 Flip",
+                        "  note: the run is a lasso, as the search that recorded it found; the replay went through"
+                                + " its loop once, and checked no claim after the violation in round 1\n")
+                .endsWith(" rounds=3 same=true\n");
+        assertThat(ran.exit()).isEqualTo(1);
+        assertThat(folder.resolve("again.itf.json")).hasContent(lasso());
+    }
+
+    @Test
+    void an_edited_lasso_has_no_loop() throws IOException {
+        assertThat(replay(lasso(), "--add", "1").out()).doesNotContain("forever", "lasso,", "differs");
+        assertThat(replay(lasso(), "--edited").out()).contains("REFUTED").doesNotContain("forever", "lasso,");
+    }
+
+    @Test
+    void a_lasso_that_the_code_no_longer_follows_has_no_loop() throws IOException {
+        Ran ran = replay(lasso().replace("\"inputs\": [true]", "\"inputs\": [false]"));
+
+        assertThat(ran.out()).contains("differs from what was recorded").doesNotContain("forever", "lasso,");
+    }
+
+    @Test
+    void a_loop_beyond_the_rounds_is_refused() throws IOException {
+        Ran ran = replay(lasso().replace("\"loop\": 1", "\"loop\": 3"));
+
+        assertThat(ran.err()).contains("lasso.itf.json:", "the state that starts the loop");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void a_lasso_of_version_6_opens() {
+        Ran ran = Ran.in(folder, "replay", FROZEN.toString());
+
+        assertThat(ran.out()).contains("REPLAYED 1 round", "-- round 1 can repeat forever");
+        assertThat(ran.exit()).isZero();
+    }
+}
