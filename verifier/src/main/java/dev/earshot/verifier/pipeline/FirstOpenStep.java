@@ -6,6 +6,7 @@ import dev.earshot.verifier.ConsensusClaims;
 import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.advice.AdviceFormatting;
+import dev.earshot.verifier.diagnosis.advice.NextStatement;
 import dev.earshot.verifier.inference.search.FieldDependencies;
 import dev.earshot.verifier.inference.search.InvariantSearch.FirstOpenGoal;
 import dev.earshot.verifier.inference.search.OpenClaimExplainer;
@@ -56,12 +57,9 @@ final class FirstOpenStep {
                 break;
             }
             tried.add(refuted.get());
-            show(
-                    prover,
-                    refuted.get(),
-                    prover.composed(refuted.get()),
-                    "if no run reaches the first state,",
-                    otherwise);
+            // the advice on a good round has its own condition
+            String reason = refuted.get().link().isPresent() ? "" : "if no run reaches the first state, ";
+            show(prover, refuted.get(), prover.composed(refuted.get()), reason, otherwise);
         }
         if (tried.isEmpty()) {
             prover.firstWithoutShortProof(isWanted).ifPresent(open -> showResisting(prover, open, otherwise));
@@ -71,7 +69,7 @@ final class FirstOpenStep {
     private void showResisting(ObligationProver prover, ProofObligation open, String otherwise) {
         if (prover.composed(open).isPresent()) {
             String reason =
-                    "the earlier rounds of the phase may exclude the first state, but no short proof shows that;";
+                    "the earlier rounds of the phase may exclude the first state, but no short proof shows that; ";
             show(prover, open, Optional.empty(), reason, otherwise);
         } else {
             String small = prover.heldUpTo(open)
@@ -81,8 +79,8 @@ final class FirstOpenStep {
                     open.name(),
                     Optional.empty(),
                     Set.of(),
-                    "its short proof has failed, and " + small
-                            + "; wait for longer attempts, or state a step of your argument as an invariant");
+                    "its short proof has failed, and " + small + "; wait for longer attempts, or "
+                            + NextStatement.inThenBefore(open).orElse("state a step of your argument as an invariant"));
         }
     }
 
@@ -96,8 +94,11 @@ final class FirstOpenStep {
             return;
         }
         int first = composed.map(it -> it.phase().round(0).index()).orElse(open.round());
-        String advice = reason + " state an invariant" + AdviceFormatting.before(context.system, first)
-                + " that excludes it" + otherwise;
+        int step = composed.map(ComposedObligation::step).orElse(0);
+        String limit = AdviceFormatting.before(context.system, first);
+        String advice = reason
+                + NextStatement.excluding(open, step, limit, reason.isEmpty() ? "the first state" : "it")
+                + otherwise;
         // where no round is executed, the missing invariant relates the goal to just the other fields
         Set<String> unrelated = verdict.step().schedule().rounds().isEmpty()
                 ? Set.of()
@@ -123,7 +124,7 @@ final class FirstOpenStep {
                 InvariantStrengthening.advice(
                         context,
                         "inference has found no invariants for the open goal so far",
-                        "wait, or state an invariant for the open goal"));
+                        "wait, or " + NextStatement.forOpenGoal(open.obligation())));
     }
 
     /** A step that cannot be executed must not end an inference that may still succeed. */

@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.counterexample.runs.RunSearches;
+import dev.earshot.verifier.diagnosis.advice.NextStatement;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.inference.clauses.UnspokenFields;
 import dev.earshot.verifier.inference.search.InvariantSearch;
@@ -243,7 +244,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         }
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
-            case STUCK, EXHAUSTED -> List.of(advice(found.ending()));
+            case STUCK, EXHAUSTED -> List.of(advice(stated, reason(found.ending()), ""));
             case REFUTED -> List.of("inference stopped, as one of its random runs breaks a claim; try earshot sample");
         };
 
@@ -282,24 +283,20 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                 open.obligation().name(),
                 OpenGoalExample.executed(stated, open),
                 open.unrelatedFields(),
-                advice(reason));
+                advice(stated, reason(reason), NextStatement.forOpenGoal(open.obligation())));
     }
 
-    /** Promises no more than the search can do: it finds nothing about the state of which it cannot speak. */
-    private String advice(InvariantSearch.StopReason ending) {
-        boolean isStuck = ending == InvariantSearch.StopReason.STUCK;
-        String reason = isStuck ? "inference found no invariants for the open goal" : "inference reached its budget";
-        String next = isStuck
-                ? "state one, and it looks for the rest"
-                : "state an invariant for the open goal, or raise --effort";
-        return advice(stated, reason, next);
+    private static String reason(InvariantSearch.StopReason ending) {
+        return ending == InvariantSearch.StopReason.STUCK
+                ? "inference found no invariants for the open goal"
+                : "inference reached its budget, which --effort raises";
     }
 
-    /** Why a goal is open, and the next step; in place of that, the state of which no lemma can speak, if there is any. */
+    /** Why a goal is open, and any next step; in place of that, the state of which no lemma can speak, if there is any. */
     static String advice(ObligationContext<?> stated, String reason, String next) {
         List<String> unspoken = UnspokenFields.of(stated.protocol, stated.system);
         return unspoken.isEmpty()
-                ? reason + "; " + next
+                ? reason + (next.isEmpty() ? "" : "; " + next)
                 : reason + ", and it has no lemmas about " + String.join(", or about ", unspoken)
                         + "; if the proof depends on that state, all invariants about it must be stated";
     }

@@ -143,6 +143,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void good_rounds_that_miss_their_claim_are_told_of_a_then_first() {
+        Report report = withoutInference(spec ->
+                spec.termination("ends").then("few shown", g -> g.forAll(p -> p.shown <= g.n())));
+
+        assertThat(next(claim(report, "ends")))
+                .startsWith("add good rounds in front, whose then(name, claim) excludes the first state; or, if no run"
+                        + " reaches it, state an invariant .after(Adopt.Take.class)");
+    }
+
+    @Test
     void who_is_alive_is_named_like_a_field() {
         ClaimReport claim = claim(
                 withoutInference(spec ->

@@ -16,6 +16,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.classes.Refusal;
+import dev.earshot.verifier.diagnosis.advice.NextStatement;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -227,6 +228,19 @@ class GuidanceTest {
         assertThat(premises(system, "at the start of Lower: property")).containsExactly("few");
         assertThat(premises(system, "across Lower: step")).containsExactly("few", "few, after", "second");
         assertThat(obligation(system, "lemma for Lower: second").isFoundation()).isTrue();
+    }
+
+    @Test
+    void a_good_round_after_another_is_advised_a_then_and_no_invariant() {
+        RoundSystem system = flag(spec -> spec.termination("ends").then().then("lowered", g -> g.none(p -> p.up)));
+        ProofObligation second = obligation(system, "good round 2, Lower: lowered");
+
+        assertThat(NextStatement.forOpenGoal(second))
+                .isEqualTo("state what holds after good round 1 in its then(name, claim)");
+        assertThat(NextStatement.excluding(second, 0, "", "the first state"))
+                .isEqualTo("state what holds after good round 1 in its then(name, claim), so that it excludes the"
+                        + " first state");
+        assertThat(NextStatement.excluding(second, 1, "", "the first state")).startsWith("add good rounds in front");
     }
 
     @Test

@@ -216,13 +216,13 @@ final class FalseObligationAdviser {
         return AdviceFormatting.before(open.system(), open.round(0).index());
     }
 
-    /** Says what the missing invariant has to speak of. */
+    /** Says what has to be stated, and of which fields. */
     private SuggestedStep excluded(OpenObligation open, Optional<Trace> step) {
         String watched = open.kind() == Obligation.Kind.DEFINED ? Violation.DEFINEDNESS : open.name();
         List<String> fields = step.map(trace -> new RelevantFieldFinder(protocol, trace, watched).fields())
                 .orElse(List.of());
-        String next = "state an invariant" + after(open) + " that excludes "
-                + (step.isPresent() ? "the first state" : "this state");
+        String next = NextStatement.excluding(
+                open.obligation(), open.step(), after(open), step.isPresent() ? "the first state" : "this state");
         if (!fields.isEmpty()) {
             List<String> silent =
                     fields.stream().filter(field -> !isMentioned(open, field)).toList();
@@ -247,10 +247,11 @@ final class FalseObligationAdviser {
                 next);
     }
 
-    /** Whether an invariant, or the start of the termination, speaks of the field in the first state. */
+    /** Whether an invariant, or a claim of the termination, speaks of the field in the first state. */
     private static boolean isMentioned(OpenObligation open, String field) {
         List<GuidedClaim> stated = new ArrayList<>(open.system().claims());
         open.termination().flatMap(GoodRoundChain::start).ifPresent(stated::add);
+        open.termination().ifPresent(chain -> chain.links().forEach(link -> stated.add(link.reached())));
         Set<Function> mentioned = new HashSet<>();
         open.sequent().hypotheses().stream()
                 .filter(premise ->

@@ -10,7 +10,6 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.Tense;
 import java.util.LinkedHashMap;
@@ -69,10 +68,10 @@ final class LemmaHints {
     /** For an obligation that needs the earlier rounds of its phase. What is stated in between divides its proof. */
     String intermediate() {
         RoundRelation before = open.round(open.step() - 1);
-        String what = open.kind() == Obligation.Kind.LINK
-                ? "what holds after good round " + open.step() + " in its then(…)"
-                : "what holds before " + open.round().name() + " as an invariant .after(" + open.literal(before) + ")";
-        return "this proof begins at " + open.round(0).name() + "; to divide it, state " + what;
+        String what = NextStatement.inThenBefore(open.obligation())
+                .orElse("state what holds before " + open.round().name() + " as an invariant .after("
+                        + open.literal(before) + ")");
+        return "this proof begins at " + open.round(0).name() + "; to divide it, " + what;
     }
 
     /** For an obligation about one state. */
