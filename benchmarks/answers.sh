@@ -128,7 +128,7 @@ copies() {
 
 export XDG_CACHE_HOME=$work/cache
 inductive=(leader-based/inductive/Synod registers/inductive/AbdRegister logs/inductive/ViewstampedReplication)
-step='this step breaks it'
+step='step breaks it'
 closed=': none of '
 mkfifo "$work/progress"
 prepare 600

@@ -116,6 +116,7 @@ final class WatchCommand implements Command {
                         VerifyCommand verify = (VerifyCommand) command;
                         verify.use(store);
                         verify.skipBuild();
+                        verify.showStepsAtOnce();
                         verify.abandonOn(change);
                     },
                     arguments.toArray(String[]::new));

@@ -54,8 +54,8 @@ public final class Decided implements AutoCloseable {
 
     private InferenceCheckpoint inferred;
     private Optional<Supplier<String>> goal = Optional.empty();
-    /** What was said when inference failed. */
-    private Optional<String> failedInference = Optional.empty();
+    /** The latest open goal, with its step and advice. */
+    private Optional<String> openGoal = Optional.empty();
     /** By open obligation, its claim. */
     private final Map<String, String> open = new HashMap<>();
 
@@ -110,7 +110,7 @@ public final class Decided implements AutoCloseable {
         notInductive = Optional.empty();
         isInferring = false;
         printed = Optional.empty();
-        failedInference = Optional.empty();
+        openGoal = Optional.empty();
     }
 
     /** Keeps the run that breaks a claim. */
@@ -142,9 +142,9 @@ public final class Decided implements AutoCloseable {
         return inferred.add(claims, statements, lemmaFile);
     }
 
-    /** Keeps what the author was told of an inference that has failed. */
-    synchronized void gaveUp(String text) {
-        failedInference = Optional.of(text);
+    /** Keeps an open goal with its step and advice. */
+    synchronized void openGoal(String text) {
+        openGoal = Optional.of(text);
     }
 
     /** Keeps the advice on an open claim. */
@@ -231,11 +231,12 @@ public final class Decided implements AutoCloseable {
     }
 
     private String adviceOnInference() {
-        if (failedInference.isPresent()) {
-            return inferred.text() + failedInference.get() + "\n";
+        String state = inferred.text()
+                + goal.map(it -> "inference stopped with " + it.get() + "\n").orElse("");
+        if (openGoal.isPresent()) {
+            return state + openGoal.get() + "\n";
         }
-        return inferred.text()
-                + goal.map(it -> "inference stopped with " + it.get() + "\n").orElse("")
+        return state
                 + notInductive
                         // the lemmas may exclude its state
                         .filter(any -> !inferred.hasLemmas())
@@ -248,6 +249,9 @@ public final class Decided implements AutoCloseable {
     }
 
     private String advice() {
+        if (advised.isEmpty()) {
+            return openGoal.map(text -> text + "\n").orElse("");
+        }
         return advised.stream().map(this::advice).collect(Collectors.joining());
     }
 

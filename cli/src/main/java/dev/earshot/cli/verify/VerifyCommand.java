@@ -187,6 +187,7 @@ public final class VerifyCommand implements Command {
     private Optional<ProofStore> given = Optional.empty();
 
     private CompletableFuture<?> outdated = new CompletableFuture<>();
+    private boolean showsSteps;
 
     /** The open file of {@code --attempts}. */
     private Optional<AttemptFile> traced = Optional.empty();
@@ -203,6 +204,11 @@ public final class VerifyCommand implements Command {
     /** Takes the project's classes as they are, since the user's own build may be running. */
     public void skipBuild() {
         classPath.skipBuild();
+    }
+
+    /** Shows the step that breaks an open goal at once, for an author who edits before the report comes. */
+    public void showStepsAtOnce() {
+        showsSteps = true;
     }
 
     /** Lets the command end without a report as soon as this completes, since its class files are outdated then. */
@@ -459,7 +465,8 @@ public final class VerifyCommand implements Command {
             Optional<SummaryPrinter> atOnce)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
-        try (VerifyProgress told = new VerifyProgress(console, protocol, decided, atOnce, traced);
+        try (VerifyProgress told =
+                        new VerifyProgress(console, protocol, decided, atOnce, traced, verbose || showsSteps);
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)

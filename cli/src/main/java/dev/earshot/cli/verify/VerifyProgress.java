@@ -43,6 +43,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final Decided decided;
     private final Optional<SummaryPrinter> printer;
     private final int tableWidth;
+    private final boolean showsSteps;
     private final Optional<AttemptFile> attempts;
     /** What the search for invariants works on, while there is one. */
     private volatile Optional<Supplier<String>> goal = Optional.empty();
@@ -69,22 +70,27 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     });
 
     VerifyProgress(Console console, Protocol<?> protocol, Decided decided) {
-        this(console, protocol, decided, Optional.empty(), Optional.empty());
+        this(console, protocol, decided, Optional.empty(), Optional.empty(), true);
     }
 
-    /** Progress that also has the first refutation printed at once, if there is a printer. */
+    /**
+     * Progress that also has the first refutation printed at once, if there is a printer.
+     *
+     * @param showsSteps whether an open goal comes with its step and advice
+     */
     VerifyProgress(
             Console console,
             Protocol<?> protocol,
             Decided decided,
             Optional<SummaryPrinter> printer,
-            Optional<AttemptFile> attempts) {
+            Optional<AttemptFile> attempts,
+            boolean showsSteps) {
         decided.begin(protocol);
         this.protocol = protocol;
         this.progress = new ProgressBar(console, protocol.name(), 1);
         this.decided = decided;
         this.printer = printer;
-
+        this.showsSteps = showsSteps;
         this.attempts = attempts;
         this.tableWidth = console.tableWidth();
     }
@@ -152,22 +158,27 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void gaveUp(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        String text = ofOpenGoal("inference has failed", open, step, unrelated, advice);
-        decided.gaveUp(text);
-        progress.say(text);
+        decided.openGoal(tellOpenGoal("inference has failed", open, step, unrelated, advice));
     }
 
     @Override
     public void stillOpen(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        progress.say(ofOpenGoal("there is no proof yet", open, step, unrelated, advice));
+        String whole = tellOpenGoal("there is no proof yet", open, step, unrelated, advice);
+        if (!showsSteps) {
+            decided.openGoal(whole);
+        }
     }
 
-    private String ofOpenGoal(String state, String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        return "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + "\"\n"
+    /** Names the goal, and returns it with its step and advice. The report has its own, so these are said only if wanted. */
+    private String tellOpenGoal(String state, String open, Optional<Trace> step, Set<String> unrelated, String advice) {
+        String line = "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + '"';
+        String whole = line + "\n"
                 + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
                                 + RunTable.without(unrelated, it, tableWidth))
                         .orElse("")
                 + "  " + advice;
+        progress.say(showsSteps ? whole : line + (step.isPresent() ? "; a step breaks it, which Ctrl-C shows" : ""));
+        return whole;
     }
 
     @Override

@@ -157,6 +157,35 @@ class DecidedTest {
     }
 
     @Test
+    void the_step_of_an_open_goal_is_left_to_the_report_or_to_an_interruption() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), caches, err, err, false, true, false, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, DecidedTest::twoFalseClaims);
+        Schedule schedule = new Schedule(
+                OneThirdRule.class.getName(),
+                Map.of(),
+                List.of(7),
+                List.of(),
+                List.of(),
+                List.of(HeardOfSets.complete(1)));
+
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress =
+                        new VerifyProgress(console, protocol, decided, Optional.empty(), Optional.empty(), false)) {
+            progress.stillOpen(
+                    "Vote keeps: claimed", Optional.of(Trace.execute(protocol, schedule, "")), Set.of(), "state one");
+            assertThat(bytes.toString(UTF_8))
+                    .contains("the open goal is \"Vote keeps: claimed\"; a step breaks it, which Ctrl-C shows")
+                    .doesNotContain("1 Vote", "state one");
+
+            decided.tell();
+        }
+
+        assertThat(bytes.toString(UTF_8)).containsOnlyOnce("1 Vote").endsWith("  state one\n");
+    }
+
+    @Test
     void the_verdicts_get_a_line_only_if_the_report_keeps_the_author_waiting() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The section of one protocol: why claims fail, the gravest first, then all claims. */
+/** The section of one protocol: the verdicts of all claims, then why claims fail, the gravest first. */
 final class HtmlProtocol {
     private final Markup page;
     private final Report report;
@@ -42,11 +42,11 @@ final class HtmlProtocol {
                 .ifPresent(sentence ->
                         page.element("p", sentence, "class", "finding proved").line());
         refusals();
-        causes.causes().forEach(this::findings);
-        LivenessRequirements.warningsOf(report).forEach(this::warning);
         if (!report.claims().isEmpty()) {
             claims();
         }
+        causes.causes().forEach(this::findings);
+        LivenessRequirements.warningsOf(report).forEach(this::warning);
         if (!report.inferred().isEmpty()) {
             page.element("h3", "Inferred, to paste into specify");
             page.element("pre", String.join("\n", report.inferred())).line();

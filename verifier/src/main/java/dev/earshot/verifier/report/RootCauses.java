@@ -31,9 +31,6 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class RootCauses {
-    /** Causes after the first are explained while all explanations together stay within this many lines. */
-    private static final int EXPLAINED_LINES = 45;
-
     /** The kinds of claim that say of a premise of all claims that it can be met. */
     static final Set<String> PREMISES = Set.of("assumption", "given");
 
@@ -109,7 +106,7 @@ public final class RootCauses {
         return Explanation.isAuxiliary(claim) ? 6 : 5;
     }
 
-    /** Whether inference stopped at this claim. A lemma for it may close the others, so they are not explained. */
+    /** Whether inference stopped at this claim. A lemma for it may close the others, so it comes first. */
     private boolean isOpenGoal(ClaimReport claim) {
         return ClaimAccounting.inferred(report).flatMap(InferenceSummary::open).equals(Optional.of(claim.name()));
     }
@@ -176,37 +173,18 @@ public final class RootCauses {
         return List.copyOf(groups.values());
     }
 
-    /** The causes that are explained in full. Beside a refutation no other is, as most likely one mistake breaks all. */
+    /** The cause that is explained in full, if there is any: most likely one mistake breaks all. */
     public List<ClaimReport> explained() {
-        List<ClaimReport> explained = new ArrayList<>();
-        long lines = 0;
-        for (ClaimReport cause : causes) {
-            // every style explains the same causes
-            lines += explanation(cause, Replays.none(), ReportStyle.FOR_PROGRAMS)
-                    .lines()
-                    .count();
-            if (!explained.isEmpty()
-                    && (lines > EXPLAINED_LINES
-                            || causes.get(0).verdict() instanceof Verdict.Refuted
-                            || isOpenGoal(causes.get(0)))) {
-                break;
-            }
-            explained.add(cause);
-        }
-        return explained;
+        return causes.stream().limit(1).toList();
     }
 
     /** Why a claim does not hold, with one run or goal at most; ends in a newline. */
     public String explanation(ClaimReport claim, Replays replays) {
-        return explanation(claim, replays, style);
-    }
-
-    private String explanation(ClaimReport claim, Replays replays, ReportStyle chosen) {
         long alike = consequences.stream()
                 .filter(each -> each.cause().equals(claim) && !each.isUnexamined())
                 .filter(each -> !(each.claim().verdict() instanceof Verdict.Given))
                 .count();
-        return Explanation.brief(report, claim, alike, replays, chosen);
+        return Explanation.brief(report, claim, alike, replays, style);
     }
 
     /** Why a claim does not hold, in one line without a newline. */
@@ -220,7 +198,7 @@ public final class RootCauses {
                 + groups().stream().map(group -> Explanation.line(group) + "\n").collect(Collectors.joining());
     }
 
-    /** All causes: the first ones explained, the others in a line each. */
+    /** All causes: the first one explained, the others in a line each. */
     String explanations(Replays replays) {
         List<ClaimReport> explained = explained();
         return blocks(explained, causes.subList(explained.size(), causes.size()), replays);

@@ -64,15 +64,15 @@ class HtmlReportTest {
     }
 
     @Test
-    void a_refutation_comes_before_lesser_findings_and_before_the_table_of_claims() {
+    void the_verdicts_come_first_and_a_refutation_before_lesser_findings() {
         String page = Reports.of(List.of(Samples.holding(), Samples.failing())).render(Format.HTML);
 
         assertThat(Pattern.compile("<(?:article|table) class=\"([^\"]*)\"")
                         .matcher(page)
                         .results()
                         .map(match -> match.group(1)))
-                .startsWith("overview", "finding refuted")
-                .containsSubsequence("finding not-inductive", "claims", "claims");
+                .startsWith("overview", "claims", "finding refuted")
+                .containsSubsequence("finding not-inductive", "claims");
         assertThat(page).doesNotContain("<td class=\"cell\"></td>", " is number ");
     }
 

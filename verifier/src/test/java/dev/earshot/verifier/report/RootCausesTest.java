@@ -98,13 +98,13 @@ class RootCausesTest {
     }
 
     @Test
-    void many_open_claims_are_explained_within_a_screen_and_then_take_a_line_each() {
+    void of_many_open_claims_the_first_is_explained_and_the_others_take_a_line_each() {
         Reports reports = of(IntStream.range(0, 14)
                 .mapToObj(i -> claim("c" + i, "invariant", new Verdict.Unknown("budget", Optional.empty(), "goal")))
                 .toArray(ClaimReport[]::new));
 
         assertThat(reports.summary().lines().filter(line -> line.startsWith("  why: ")))
-                .hasSize(9);
+                .hasSize(1);
         assertThat(reports.summary()).contains("\nUNKNOWN  Vote.c13   ToyOneThirdRule.java:70   budget\n");
         assertThat(reports.text().lines().filter(line -> line.startsWith("  why: ")))
                 .hasSize(14);

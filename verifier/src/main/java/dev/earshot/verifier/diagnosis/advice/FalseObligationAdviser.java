@@ -190,7 +190,7 @@ final class FalseObligationAdviser {
             inferred = inference.get().statements();
             pastedAt = open.obligation().claim();
         }
-        String evidence = "an invariant is missing, and inference found it";
+        String evidence = "it does not follow from the stated invariants, but from those that inference found";
         String then = "with " + (inferred.size() == 1 ? "it" : "them") + " this obligation is proved";
         return Optional.of(
                 pastedAt.equals(open.obligation().claim())
@@ -243,7 +243,7 @@ final class FalseObligationAdviser {
                         + (open.kind() == Obligation.Kind.LINK
                                 ? " and the conditions of "
                                         + (open.step() > 0 ? "these good rounds" : "this good round")
-                                : ", yet no run was found that breaks it, so an invariant is probably missing"),
+                                : ", though the runs that were searched do not break it"),
                 next);
     }
 
