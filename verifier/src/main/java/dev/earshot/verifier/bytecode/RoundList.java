@@ -40,9 +40,11 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class RoundList {
     /** The calls that make a list or go through one, and run no code of an author. */
     private static final String MAKING =
-            "java/util/(List.copyOf|(List|ArrayList|Arrays|Collections)[.](of|asList|singletonList|unmodifiableList|add|size|iterator)|Iterator.hasNext|Objects.requireNonNull)";
+            "java/util/(List.copyOf|(List|ArrayList|Arrays|Collections)[.](of|asList|singletonList|unmodifiableList|add|addAll|size|iterator|stream)|Iterator.hasNext|Objects.requireNonNull|stream/Stream[.](of|concat|toList))";
 
-    private static final String SELECTING = "java/util/((List|ArrayList).get|Iterator.next)";
+    /** The calls whose effect depends on an index, each with the start of its descriptor. */
+    private static final String SELECTING =
+            "java/util/((List|ArrayList)[.](get|set|remove|subList)[(]I|Iterator.next[(]).*";
 
     private final Machine machine;
     private final Class<?> process;
@@ -91,7 +93,9 @@ final class RoundList {
             AbstractInsnNode each = entry.getKey();
             Site site = entry.getValue();
             if (each.getOpcode() == Opcodes.AASTORE && --elements < 0
-                    || each instanceof MethodInsnNode add && add.name.equals("add") && add.desc.startsWith("(I")) {
+                    || each instanceof MethodInsnNode add
+                            && add.name.matches("add|addAll")
+                            && add.desc.startsWith("(I")) {
                 placed = site;
             }
             if (chosen == null && (chooses(each) || mayFail(each))) {
@@ -145,7 +149,8 @@ final class RoundList {
         return (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IF_ICMPLE)
                 || List.of(Opcodes.GOTO, Opcodes.IALOAD, Opcodes.AALOAD, Opcodes.IASTORE, Opcodes.ARRAYLENGTH)
                         .contains(opcode)
-                || (instruction instanceof MethodInsnNode call && (call.owner + "." + call.name).matches(SELECTING));
+                || (instruction instanceof MethodInsnNode call
+                        && (call.owner + "." + call.name + call.desc).matches(SELECTING));
     }
 
     /** Whether it is a division, or makes a list or an array of a size that is computed. */
@@ -183,13 +188,13 @@ final class RoundList {
         return isPlain(instruction) ? null : "code whose result may differ between processes";
     }
 
-    /** A method of the author's process that makes a round. It is held to the same rules. */
+    /** A method of the author's process that gives a round or a list, as {@code super.rounds()} does. It is held to the same rules. */
     private Optional<Method> factory(MethodInsnNode call, ClassFiles.Code code) {
         Type result = Type.getReturnType(call.desc);
         Class<?> owner = ClassFiles.load(call.owner, code.owner());
         if (result.getSort() != Type.OBJECT
                 || !owner.isAssignableFrom(process)
-                || !Round.class.isAssignableFrom(ClassFiles.load(result.getInternalName(), code.owner()))) {
+                || !isRoundOrList(ClassFiles.load(result.getInternalName(), code.owner()))) {
             return Optional.empty();
         }
         Method named = machine.files.method(owner, call.name, call.desc);
@@ -199,6 +204,10 @@ final class RoundList {
                     case Opcodes.INVOKESPECIAL -> machine.files.special(code.owner(), owner, call.name, call.desc);
                     default -> machine.files.selected(process, named);
                 });
+    }
+
+    private static boolean isRoundOrList(Class<?> type) {
+        return Round.class.isAssignableFrom(type) || List.class.isAssignableFrom(type);
     }
 
     private static String call(MethodInsnNode call, ClassFiles.Code code) {
