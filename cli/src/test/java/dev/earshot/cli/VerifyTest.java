@@ -165,6 +165,13 @@ class VerifyTest {
     }
 
     @Test
+    void a_verbose_report_does_not_repeat_the_refusal_that_precedes_it() throws IOException {
+        Ran ran = hasty("decided = true;", "x = (int) Math.sqrt(x);", "--verbose");
+
+        assertThat(ran.out()).startsWith("Hasty.java:18: error: ").containsOnlyOnce("in Hasty.Vote.update");
+    }
+
+    @Test
     void code_that_cannot_be_read_is_refused_with_its_line() throws IOException {
         Ran ran = hasty("decided = true;", "x = (int) Math.sqrt(x);");
 

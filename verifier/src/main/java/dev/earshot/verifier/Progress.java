@@ -45,6 +45,14 @@ public interface Progress {
     default void refuted(String claim, Trace run) {}
 
     /**
+     * The code cannot be read. A search for runs against its claims follows, and the report has these refusals too.
+     *
+     * @hidden
+     */
+    @Internal
+    default void refused(List<Report.Refusal> refusals) {}
+
+    /**
      * The run to show at once: the report will have it too. This is called once at most.
      *
      * @param claim refuted, and without its obligations

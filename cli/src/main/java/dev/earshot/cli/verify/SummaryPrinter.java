@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Prints the summary of one protocol on stdout: its first refutation as soon as that is known, and the rest at the end. */
+/** Prints the summary of one protocol on stdout: its refusals or its first refutation as soon as they are known, and the rest at the end. */
 @NullMarked
 final class SummaryPrinter {
     private final Console console;
@@ -26,6 +26,7 @@ final class SummaryPrinter {
     private final KeptRuns runs;
     private final ReportStyle style;
     private Optional<EarlyRefutation> shown = Optional.empty();
+    private boolean areRefusalsShown;
 
     SummaryPrinter(Console console, Protocol<?> protocol, KeptRuns runs, boolean isVerbose) {
         this.style = (isVerbose ? ReportStyle.VERBOSE : ReportStyle.SHORT).within(console.tableWidth());
@@ -42,9 +43,15 @@ final class SummaryPrinter {
         Screen.print(console, new TerminalReport(style, runs.replays()).of(early) + "\n");
     }
 
+    /** Prints why the code cannot be read. */
+    void printAtOnce(List<Report.Refusal> refusals) {
+        areRefusalsShown = true;
+        Screen.print(console, new TerminalReport(style, runs.replays()).of(refusals) + "\n");
+    }
+
     /** The summary without what has been printed. */
     String rest(Report report) {
-        return new TerminalReport(style, runs.replays()).of(report, shown);
+        return new TerminalReport(style, runs.replays()).of(report, shown, areRefusalsShown);
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.report.RunStory;
@@ -74,7 +75,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     /**
-     * Progress that also has the first refutation printed at once, if there is a printer.
+     * Progress that also has the refusals and the first refutation printed at once, if there is a printer.
      *
      * @param showsSteps whether an open goal comes with its step and advice
      */
@@ -273,6 +274,11 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         stage = "\"" + claim + "\" is refuted; checking the other claims";
         progress.log("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
                 + Words.count(schedule.rounds().size(), "round") + "; the search for other and shorter runs goes on");
+    }
+
+    @Override
+    public void refused(List<Refusal> refusals) {
+        printer.ifPresent(it -> progress.erasedFor(() -> it.printAtOnce(refusals)));
     }
 
     @Override

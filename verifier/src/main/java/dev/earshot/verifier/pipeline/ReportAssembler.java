@@ -76,6 +76,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .map(refusal ->
                         new Report.Refusal(ApiTypeFactory.place(className, refusal.where()), refusal.toString()))
                 .toList();
+        setup.progress().refused(refusals);
         RefusedCodeSearch searched = RefusedCodeSearch.of(
                 protocol,
                 asked,

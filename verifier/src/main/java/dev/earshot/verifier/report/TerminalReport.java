@@ -26,12 +26,23 @@ public record TerminalReport(ReportStyle style, Replays replays) {
         return early.text(replays, style);
     }
 
+    /** The refusals that are printed as soon as the code is read; ends in a newline. */
+    public String of(List<Report.Refusal> refusals) {
+        return TextReport.refusals(refusals);
+    }
+
     /** The report, without the run that has been shown; ends in a newline. */
     public String of(Report report, Optional<EarlyRefutation> early) {
+        return of(report, early, false);
+    }
+
+    /** The same, and without the refusals if those have been shown. */
+    public String of(Report report, Optional<EarlyRefutation> early, boolean areRefusalsShown) {
+        String unverified = areRefusalsShown ? "" : TextReport.unverified(report);
         Optional<ClaimReport> shown =
                 early.flatMap(run -> report.claims().stream().filter(run::isOf).findFirst());
         if (style.hasFormulas()) {
-            return TextReport.summary(report, replays, shown, style)
+            return TextReport.summary(report, unverified, replays, shown, style)
                     + ReportNotes.of(report.notes()).selfChecks();
         }
         RootCauses causes = RootCauses.of(report).in(style);
@@ -44,7 +55,7 @@ public record TerminalReport(ReportStyle style, Replays replays) {
         }
         return List.of(
                         TextReport.shortTitle(report) + "\n",
-                        TextReport.unverified(report),
+                        unverified,
                         causes.explanationsBesides(shown, replays),
                         lines(ClaimList.lines(report, causes)),
                         lines(notes),

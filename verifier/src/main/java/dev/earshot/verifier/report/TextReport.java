@@ -37,14 +37,16 @@ final class TextReport {
     /** The causes of a failure, then a line for each claim. */
     static String summary(Reports reports) {
         return reports.all().stream()
-                .map(report -> summary(report, reports.replays(), Optional.empty(), ReportStyle.FOR_PROGRAMS))
+                .map(report -> summary(
+                        report, unverified(report), reports.replays(), Optional.empty(), ReportStyle.FOR_PROGRAMS))
                 .collect(Collectors.joining("\n"));
     }
 
     /** The summary of one report, which does not explain again the claim whose run has been shown. */
-    static String summary(Report report, Replays replays, Optional<ClaimReport> shown, ReportStyle style) {
+    static String summary(
+            Report report, String unverified, Replays replays, Optional<ClaimReport> shown, ReportStyle style) {
         RootCauses causes = RootCauses.of(report).in(style);
-        StringBuilder text = opening(report);
+        StringBuilder text = opening(report, unverified);
         String explanations = causes.explanationsBesides(shown, replays);
         if (!explanations.isEmpty()) {
             text.append(explanations).append('\n');
@@ -170,23 +172,25 @@ final class TextReport {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static StringBuilder opening(Report report) {
+    private static StringBuilder opening(Report report, String unverified) {
         boolean hasGap =
                 ClaimAccounting.claimsNothing(report) && !report.claims().isEmpty();
-        return new StringBuilder(title(report) + "\n\n" + unverified(report) + (hasGap ? "\n" : ""));
+        return new StringBuilder(title(report) + "\n\n" + unverified + (hasGap ? "\n" : ""));
     }
 
     /** The lines that say that the code is refused, or claims nothing; empty otherwise. */
     static String unverified(Report report) {
         return ClaimAccounting.claimsNothing(report)
                 ? ClaimAccounting.nothingClaimed(report) + "\n"
-                : report.refusals().stream()
-                        .map(refusal -> refused(refusal) + "\n")
-                        .collect(Collectors.joining());
+                : refusals(report.refusals());
+    }
+
+    static String refusals(List<Report.Refusal> refusals) {
+        return refusals.stream().map(refusal -> refused(refusal) + "\n").collect(Collectors.joining());
     }
 
     private static String protocol(Report report, Replays replays) {
-        StringBuilder text = opening(report);
+        StringBuilder text = opening(report, unverified(report));
         claims(report).forEach(line -> text.append(line).append('\n'));
         RootCauses causes = RootCauses.of(report);
         for (ClaimReport claim : causes.claims()) {
