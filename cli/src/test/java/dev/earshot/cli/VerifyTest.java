@@ -165,6 +165,26 @@ class VerifyTest {
     }
 
     @Test
+    void a_value_for_consensus_that_is_null_after_init_is_one_error() throws IOException {
+        String source = HASTY.replace("int x;", "int x; Integer adopted;")
+                .replace("decided = true;", "adopted = x;")
+                .replace("spec.step(\"irrevocability\", Consensus.irrevocability());", "")
+                .replace(
+                        "spec.property(\"agreement\", Consensus.agreement());",
+                        "Consensus.claim(spec, p -> p.adopted);");
+        Javac.compiled(folder, "mine.Hasty", source);
+
+        Ran ran = earshot("verify", "mine.Hasty", "--classpath", "classes");
+
+        assertThat(ran.out()).isEmpty();
+        assertThat(ran.err())
+                .endsWith("error: in a run with n=1, claim \"values are inputs\" at Hasty.java:25 threw"
+                        + " NullPointerException at the start of round 1: the value given to Consensus is null after"
+                        + " init; name a field that holds the input after init\n");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
     void a_verbose_report_does_not_repeat_the_refusal_that_precedes_it() throws IOException {
         Ran ran = hasty("decided = true;", "x = (int) Math.sqrt(x);", "--verbose");
 

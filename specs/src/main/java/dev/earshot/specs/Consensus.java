@@ -14,7 +14,7 @@ public final class Consensus {
      * with the other invariants. It also requires that every value a process holds is an input, which explains why the
      * decision is one. If your algorithm holds other values, state the claims one by one.
      *
-     * @param value the current value of a process, initially its input
+     * @param value the current value of a process; after {@code init} it must be the input, and so not null
      */
     public static <P extends RoundProcess<?, ?>> void claim(Spec<P> spec, Term<P, ?> value) {
         spec.invariant(

@@ -1,11 +1,18 @@
 package dev.earshot.specs;
 
+import dev.earshot.specs.api.Internal;
+
 /**
  * The author of a protocol wrote something that Earshot cannot run; the message says what, where and what to write
  * instead.
  */
 public final class ProtocolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private static final String LACKS_INPUT =
+            "the value given to Consensus is null after init; name a field that holds the input after init";
+
+    private boolean isOfClaim;
 
     /** What is wrong, where, and what to write instead. */
     public ProtocolException(String message) {
@@ -40,10 +47,33 @@ public final class ProtocolException extends RuntimeException {
 
     /** The code of a claim, stated at this place, threw at the start of a round. */
     public static ProtocolException ofClaim(String claim, StackTraceElement where, int round, Throwable thrown) {
-        return new ProtocolException(
+        ProtocolException error = new ProtocolException(
                 "claim \"" + claim + "\" at " + place(where) + " threw "
                         + thrown.getClass().getSimpleName() + " at the start of round " + (round + 1) + ": "
-                        + message(thrown),
+                        + (lacksInput(thrown) ? LACKS_INPUT : message(thrown)),
                 thrown);
+        error.isOfClaim = true;
+        return error;
+    }
+
+    /** The claims of {@link Consensus} that take a value call {@code equals} on the initial one, and on nothing else. */
+    private static boolean lacksInput(Throwable thrown) {
+        if (thrown.getClass() != NullPointerException.class) {
+            return false;
+        }
+        StackTraceElement[] frames = thrown.getStackTrace();
+        return frames.length > 0
+                && frames[0].getClassName().equals(Consensus.class.getName())
+                && frames[0].getMethodName().matches("lambda[$](claim|validity|unanimity)[$].*");
+    }
+
+    /**
+     * Whether {@link #ofClaim} made it.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isOfClaim() {
+        return isOfClaim;
     }
 }

@@ -174,6 +174,17 @@ public interface Progress {
         return Optional.empty();
     }
 
+    /**
+     * Whether a claim that throws in a run ends the verification with its error, unless a run refutes a claim. Otherwise
+     * the report has definedness open, which suits a caller that tries many variants.
+     *
+     * @hidden
+     */
+    @Internal
+    default boolean endsAtClaimError() {
+        return false;
+    }
+
     /** Tells nobody. */
     static Progress none() {
         return (done, total, task) -> {};

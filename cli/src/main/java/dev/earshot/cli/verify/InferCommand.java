@@ -74,6 +74,7 @@ public final class InferCommand extends Question {
         Set<String> ignored = ignored(protocol);
         try (Decided decided = new Decided(console, null);
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
+            told.endAtClaimError();
             Inference inference = new Inference(Options.usual(), told, SourceFolders.reader(console.directory()));
             return answer(
                     protocol,

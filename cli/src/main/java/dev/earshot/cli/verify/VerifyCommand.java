@@ -468,6 +468,7 @@ public final class VerifyCommand implements Command {
         try (VerifyProgress told =
                         new VerifyProgress(console, protocol, decided, atOnce, traced, verbose || showsSteps);
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
+            told.endAtClaimError();
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
                     : new Verifier(options, told, reader, solver);

@@ -63,6 +63,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     private final AtomicInteger beatsSinceVerdicts = new AtomicInteger();
     private volatile boolean hasSearched;
+    private volatile boolean endsAtClaimError;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "earshot-progress");
@@ -109,6 +110,16 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
             beat.scheduleAtFixedRate(this::still, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
             return work.get();
         });
+    }
+
+    /** Lets a claim that throws in a run end the command, which is about the algorithm as it is written. */
+    void endAtClaimError() {
+        endsAtClaimError = true;
+    }
+
+    @Override
+    public boolean endsAtClaimError() {
+        return endsAtClaimError;
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,9 +135,10 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      *
      * @param runs by claim, a shrunk and executed run that breaks it, or that reaches it
      * @param searched a clause that says how far the search went for the other claims
+     * @param errors by group size, from the smallest, the first error that ended a run
      * @hidden
      */
-    public record Result(Map<String, Trace> runs, String searched) {}
+    public record Result(Map<String, Trace> runs, String searched, Map<Integer, ProtocolException> errors) {}
 
     /**
      * Where to look.
@@ -212,7 +214,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         Map<String, Trace> runs = new LinkedHashMap<>();
         found.forEach((claim, trace) ->
                 runs.put(claim.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : claim, trace));
-        return new Result(Collections.unmodifiableMap(runs), searched() + error());
+        return new Result(Collections.unmodifiableMap(runs), searched() + error(), errors());
     }
 
     private String searched() {
@@ -228,13 +230,18 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
 
     /** A claim that throws is neither true nor false, so the run is no result. The author still has to know of it. */
     private String error() {
-        return groups.entrySet().stream()
-                .sorted(Comparator.comparing(group -> group.getKey().n()))
-                .flatMap(group -> group.getValue().flatMap(GuidedRuns::firstError).stream()
-                        .map(error -> "; but a run with n=" + group.getKey().n() + " ended in an error: "
-                                + error.getMessage()))
+        return errors().entrySet().stream()
+                .map(error -> "; but a run with n=" + error.getKey() + " ended in an error: "
+                        + error.getValue().getMessage())
                 .findFirst()
                 .orElse("");
+    }
+
+    private Map<Integer, ProtocolException> errors() {
+        Map<Integer, ProtocolException> errors = new TreeMap<>();
+        groups.forEach((group, runs) ->
+                runs.flatMap(GuidedRuns::firstError).ifPresent(error -> errors.putIfAbsent(group.n(), error)));
+        return errors;
     }
 
     /** The far groups are named apart, since those before them were left out. */

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.counterexample.runs.RunSearches;
@@ -101,6 +102,18 @@ final class FirstExploration<P extends RoundProcess<?, ?>> {
     /** By claim, the runs so far. Ask only while the exploration is not queued. */
     Map<String, Trace> broken() {
         return runs.broken();
+    }
+
+    /** As {@link RunSearches#claimError}. Ask only while the exploration is not queued. */
+    Optional<ProtocolException> claimError() {
+        Set<String> known = Set.copyOf(runs.broken().keySet());
+        Optional<ProtocolException> error = runs.claimError();
+        runs.broken().forEach((claim, run) -> {
+            if (!known.contains(claim)) {
+                context.tellRefuted(claim, run);
+            }
+        });
+        return error;
     }
 
     /** Queues the larger groups for an idle thread, once all obligations are proved. */

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -77,6 +78,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     Result<P> run() {
         // 1. A glance for a run: most mistakes show among three processes.
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
+        endAtClaimError(exploration::claimError);
 
         // 2. Short proofs. A specification with all its invariants ends here.
         Optional<ProofAttempt<P>> proved = during(Attempt.Stage.LEMMAS, () -> proveFromSavedLemmas(exploration))
@@ -98,6 +100,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         // 4. The cheap searches for runs, and further proofs of what no run breaks.
         boolean expectsInference = searchCheapRuns(exploration);
         RunSearches<P> runs = exploration.await();
+        endAtClaimError(runs::claimError);
         rest = runWithoutFalseInvariants(runs.broken());
         if (rest.isPresent()) {
             return rest.get();
@@ -115,6 +118,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         // 6. The long searches for runs. Advice comes first, since it can make them needless.
         adviseEarly(attempt);
         searchLongRuns(attempt);
+        if (!attempt.isSettled()) {
+            endAtClaimError(runs::claimError);
+        }
         rest = runWithoutFalseInvariants(runs.broken());
         if (rest.isPresent()) {
             return rest.get();
@@ -130,6 +136,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** Decides the obligations of these claims alone. All others stay open, so a proof counts only given those. */
     Result<P> runAlone(Set<String> claims) {
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
+        endAtClaimError(exploration::claimError);
         refutation.show(exploration.broken());
         ObligationProver own = context.proofsOf(claims);
         if (!exploration.hasRefuted() && !own.hasShortProofs()) {
@@ -142,6 +149,15 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         context.tellAll(provisional);
         SystemProofs<P> proofs = new SystemProofs<>(context, context.withOthersOpen(own.checked(provisional)));
         return new Result<>(model, this, new ProofAttempt<>(proofs, exploration, lemmaFile));
+    }
+
+    /** A false invariant that was left out is a refutation, which the error would lose. */
+    private void endAtClaimError(Supplier<Optional<ProtocolException>> error) {
+        if (context.progress.endsAtClaimError() && model.falseInvariants().isEmpty()) {
+            error.get().ifPresent(it -> {
+                throw it;
+            });
+        }
     }
 
     private boolean hasNoNewLemmas(ProofAttempt<P> attempt) {

@@ -251,7 +251,7 @@ class SampledRunsTest {
         Protocol<Lax> protocol = Protocol.of(() -> new Lax(1), AGREEMENT);
 
         assertThat(SampledRuns.search(protocol, Set.of("agreement"), Stage.THOROUGH, () -> true))
-                .isEqualTo(new SampledRuns.Result(Map.of(), "no random run could be made"));
+                .isEqualTo(new SampledRuns.Result(Map.of(), "no random run could be made", Map.of()));
     }
 
     @Test

@@ -282,7 +282,10 @@ final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements RunSear
                             .withThreads(1)
                             .withBudget(new Budget(states, MEMORY, Optional.empty(), STEPS * states))
                             .watchedBy(cancelled, progress -> {})));
-        } catch (ProtocolException | IllegalArgumentException e) {
+        } catch (ProtocolException e) {
+            findings.suspect(e);
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -9,7 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** Random runs, in larger groups and with more rounds than the other engines cover. */
-record RandomSamplingEngine(Protocol<?> protocol, BooleanSupplier cancelled) implements RunSearchEngine {
+record RandomSamplingEngine(Protocol<?> protocol, RunSearchFindings findings, BooleanSupplier cancelled)
+        implements RunSearchEngine {
     @Override
     public Coverage search(RunSearchQuery query, BiConsumer<String, Trace> found) {
         if (query.goal() == RunSearchQuery.Goal.START || query.goal() == RunSearchQuery.Goal.ESCAPE) {
@@ -28,6 +29,7 @@ record RandomSamplingEngine(Protocol<?> protocol, BooleanSupplier cancelled) imp
                         query.hints().minor()),
                 cancelled);
         result.runs().forEach(found);
+        result.errors().forEach(findings::addError);
         return new Coverage(0, OptionalInt.empty(), List.of(result.searched()));
     }
 }

@@ -40,7 +40,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
         this.attempts = searcher.attempts().cancelledBy(cancelled);
         this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
-        this.sampling = new RandomSamplingEngine(protocol, cancelled);
+        this.sampling = new RandomSamplingEngine(protocol, findings, cancelled);
     }
 
     RunSearchEngine blocks(int count, Restriction restriction) {

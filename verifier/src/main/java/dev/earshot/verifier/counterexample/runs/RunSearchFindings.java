@@ -1,5 +1,6 @@
 package dev.earshot.verifier.counterexample.runs;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -38,6 +39,9 @@ final class RunSearchFindings {
     /** The number of rounds up to which no run breaks the claim in the group. */
     private final Map<Group, Integer> excluded = new HashMap<>();
 
+    private Optional<ProtocolException> claimError = Optional.empty();
+    private boolean suspectsClaimError;
+
     /** Findings that tell the first run against each claim. */
     RunSearchFindings(BiConsumer<String, Trace> told) {
         this.told = told;
@@ -70,6 +74,29 @@ final class RunSearchFindings {
 
     boolean isRefuted() {
         return !broken.isEmpty();
+    }
+
+    /** Records the error that has ended an executed run of n processes, if it is the first of a claim. */
+    void addError(int n, ProtocolException error) {
+        if (error.isOfClaim() && claimError.isEmpty()) {
+            claimError = Optional.of(new ProtocolException("in a run with n=" + n + ", " + error.getMessage(), error));
+        }
+    }
+
+    /** Records the error of an exploration. That folds and shifts round numbers, so only an executed run confirms it. */
+    void suspect(ProtocolException error) {
+        suspectsClaimError |= error.isOfClaim();
+    }
+
+    /** Whether a claim has thrown in an exploration since this was last asked. */
+    boolean takeSuspicion() {
+        boolean suspected = suspectsClaimError;
+        suspectsClaimError = false;
+        return suspected;
+    }
+
+    Optional<ProtocolException> claimError() {
+        return claimError;
     }
 
     /** Records that no smaller run against the claim need be searched. */

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.counterexample.runs;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -80,6 +81,11 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     /** By claim, a run that breaks it. */
     public Map<String, Trace> broken() {
         return findings.broken();
+    }
+
+    /** The error of a claim that has thrown in a run, unless some run refutes a claim. It may search for such a run. */
+    public Optional<ProtocolException> claimError() {
+        return new ClaimErrors(engines, limits, claims).unexplained();
     }
 
     /** The names of the claims that a run may break, as far as is known. */
