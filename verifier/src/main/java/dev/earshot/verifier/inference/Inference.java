@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.inference.clauses.StateAccessPaths;
 import dev.earshot.verifier.inference.search.InvariantSearch;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Prover;
@@ -108,15 +109,17 @@ public final class Inference {
                 found.candidates(),
                 found.states(),
                 found.counterexamples(),
-                verified(protocol, kept, found.statements()),
+                verified(protocol, system, kept, found.statements()),
                 found.ending() == InvariantSearch.StopReason.EXHAUSTED);
     }
 
-    private Report verified(Protocol<?> protocol, Predicate<String> kept, List<String> statements) {
+    private Report verified(Protocol<?> protocol, RoundSystem system, Predicate<String> kept, List<String> statements) {
         if (statements.isEmpty()) {
             return verifier.verify(protocol);
         }
         try (Pasted pasted = new Pasted(protocol.type())) {
+            pasted.open(new StateAccessPaths(protocol, system).named());
+            pasted.open(protocol.rounds());
             boolean isWhole = statements.stream().noneMatch(it -> it.startsWith("//"));
             return (isWhole ? verifier : inferring).verify(pasted.protocol(protocol.parameters(), kept, statements));
         } catch (IOException e) {

@@ -6,11 +6,14 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.copies.ClassCopies;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.verifier.bytecode.classes.Access;
 import dev.earshot.verifier.inference.clauses.StateAccessPaths;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.net.URI;
@@ -19,10 +22,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,6 +46,7 @@ public final class Pasted implements AutoCloseable {
     private final Class<?> type;
     private final String className;
     private final Path folder;
+    private final Set<Class<?>> opened = new LinkedHashSet<>();
 
     /** For inferred invariants. */
     public Pasted(Class<?> type) throws IOException {
@@ -50,6 +58,18 @@ public final class Pasted implements AutoCloseable {
         this.className = className;
         this.type = type;
         this.folder = Files.createTempDirectory("earshot-infer");
+        opened.addAll(List.of(type.getNestMembers()));
+        open(Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .toList());
+    }
+
+    /** Lets the statements name these fields and classes too, besides those of the algorithm and its superclasses. */
+    public void open(Collection<? extends AnnotatedElement> named) {
+        named.stream()
+                .<Class<?>>map(it -> it instanceof Field field ? field.getDeclaringClass() : (Class<?>) it)
+                .flatMap(it -> Stream.<Class<?>>iterate(it, Objects::nonNull, Class::getDeclaringClass))
+                .filter(it -> !it.isArray() && !ObjectReflection.isOfJdk(it) && !ClassCopies.isOfModel(it.getName()))
+                .forEach(opened::add);
     }
 
     /**
@@ -59,10 +79,10 @@ public final class Pasted implements AutoCloseable {
      */
     public Protocol<?> protocol(Map<String, Integer> parameters, Predicate<String> kept, List<String> statements)
             throws IOException {
-        for (Class<?> member : type.getNestMembers()) {
+        for (Class<?> member : opened) {
             Path file = folder.resolve(ClassCopies.fileOf(member.getName()));
             Files.createDirectories(file.getParent());
-            Files.write(file, Access.withinPackage(member));
+            Files.write(file, Access.opened(member));
         }
         compile(Files.writeString(folder.resolve(className + ".java"), source(statements)));
         String name = type.getPackageName().isEmpty() ? className : type.getPackageName() + "." + className;
@@ -117,9 +137,8 @@ public final class Pasted implements AutoCloseable {
                     .call();
         }
         if (!isCompiled) {
-            throw new ProtocolException(
-                    "what is inferred of " + type.getName() + " cannot be compiled beside it; let its fields,"
-                            + " parameters and rounds be visible in its package\n" + said);
+            throw new ProtocolException("what is inferred of " + type.getName()
+                    + " cannot be compiled beside it; verify needs no compiler\n" + said);
         }
     }
 

@@ -6,7 +6,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Gives a class in an algorithm's package the same access as the claims nested in the algorithm.
+ * Opens the state of a class to the statements that are compiled beside an algorithm.
  *
  * @hidden
  */
@@ -15,15 +15,22 @@ public final class Access {
     private Access() {}
 
     /**
-     * The class file with its private fields and nested classes visible in the package. The code does the same as
+     * The class file with the class, its instance fields and its nested classes public. The code does the same as
      * before: methods stay as they are, and which field an instruction means does not depend on who may see it.
      */
-    public static byte[] withinPackage(Class<?> type) {
+    public static byte[] opened(Class<?> type) {
         ClassNode node = ClassFiles.withFrames(type);
-        node.fields.forEach(field -> field.access &= ~Opcodes.ACC_PRIVATE);
-        node.innerClasses.forEach(inner -> inner.access &= ~Opcodes.ACC_PRIVATE);
+        node.access = opened(node.access);
+        node.fields.stream()
+                .filter(field -> (field.access & Opcodes.ACC_STATIC) == 0)
+                .forEach(field -> field.access = opened(field.access));
+        node.innerClasses.forEach(inner -> inner.access = opened(inner.access));
         ClassWriter writer = new ClassWriter(0);
         node.accept(writer);
         return writer.toByteArray();
+    }
+
+    private static int opened(int access) {
+        return (access & ~(Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED)) | Opcodes.ACC_PUBLIC;
     }
 }

@@ -80,12 +80,14 @@ public final class ClauseNamer {
     private static boolean isAmbiguous(String java, StateAccessPaths parts) {
         return parts.mimicsOptional(java)
                 || WORDS.entrySet().stream()
-                        .anyMatch(word -> parts.isVisible(word.getKey())
+                        .anyMatch(word -> parts.access().hasField(word.getKey())
                                 && word.getValue().matcher(java).find())
                 || STRING.matcher(java)
                         .results()
                         .map(it -> it.group(1))
-                        .anyMatch(it -> !it.matches("\\w+") || it.equals("null") || parts.isVisible(it));
+                        .anyMatch(it -> !it.matches("\\w+")
+                                || it.equals("null")
+                                || parts.access().hasField(it));
     }
 
     private static String shortened(Term clause, StateAccessPaths parts) {

@@ -17,13 +17,16 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,6 +68,7 @@ public final class JavaClaimPrinter {
     private final List<Var> scope;
 
     private final Map<Var, Key> keys = new HashMap<>();
+    private final Set<AnnotatedElement> named = new LinkedHashSet<>();
     private boolean hasFailed;
     private boolean lacksProcess;
     private int nodes;
@@ -76,7 +80,7 @@ public final class JavaClaimPrinter {
     }
 
     /**
-     * The Java, unless the term speaks of something that a claim cannot name.
+     * The Java, unless the term speaks of something that Java cannot express. It may name private fields.
      *
      * @param scope the free variables, which are called p, q and so on
      */
@@ -87,6 +91,13 @@ public final class JavaClaimPrinter {
             return of(term, parts, List.of(Var.fresh("p", Sort.PID))).map(body -> "g.forAll(p -> " + body + ")");
         }
         return writer.hasFailed ? Optional.empty() : Optional.of(java);
+    }
+
+    /** The fields and classes that must be accessible to the Java of a closed term. */
+    public static Set<AnnotatedElement> named(Term term, StateAccessPaths parts) {
+        JavaClaimPrinter writer = new JavaClaimPrinter(parts, List.of());
+        writer.text(term);
+        return writer.named;
     }
 
     /**
@@ -269,7 +280,7 @@ public final class JavaClaimPrinter {
         }
         Optional<Class<?>> kind = parts.caseOf(right);
         if (kind.isPresent()) {
-            Text test = new Text(object(left) + " instanceof " + parts.name(kind.get()), Level.COMPARISON);
+            Text test = new Text(object(left) + " instanceof " + name(kind.get()), Level.COMPARISON);
             return holds ? test : atom("!" + test.at(Level.ATOM));
         }
         if (left.sort() instanceof Sort.Enumeration && typeOf(left) == Object.class) {
@@ -314,8 +325,13 @@ public final class JavaClaimPrinter {
         return name.startsWith("\"")
                 ? atom(name)
                 : parts.enumOf(apply.sort())
-                        .map(type -> atom(parts.name(type) + "." + name))
+                        .map(type -> atom(name(type) + "." + name))
                         .orElseGet(this::failure);
+    }
+
+    private String name(Class<?> type) {
+        named.add(type);
+        return parts.name(type);
     }
 
     private String process(Term term) {
@@ -334,6 +350,7 @@ public final class JavaClaimPrinter {
 
     /** A path of the part, or of a collection that holds it, at the arguments of the application. */
     private String path(String path, StateAccessPaths.Part part, Apply apply) {
+        named.addAll(part.named());
         String owner = process(apply.argument(0));
         String java = path.replace("@", part.tense() == Tense.INITIAL ? "init.at(" + owner + ")" : owner);
         int first = 1;
@@ -379,9 +396,12 @@ public final class JavaClaimPrinter {
                     + (typeOf(number) == long.class ? "(int) " : "")
                     + argument(number) + ")");
         }
-        return function.role() == Role.PARAMETER && apply.arity() == 0 && parts.isVisible(Vocabulary.fieldOf(function))
-                ? atom("p." + Vocabulary.fieldOf(function))
-                : failure();
+        if (function.role() != Role.PARAMETER || apply.arity() != 0) {
+            return failure();
+        }
+        Optional<JavaAccess.FieldRead> parameter = parts.access().parameter(Vocabulary.fieldOf(function));
+        parameter.ifPresent(read -> named.addAll(read.named()));
+        return parameter.map(read -> atom(read.java())).orElseGet(this::failure);
     }
 
     private Text bound(Binder binder, List<Var> open, Term body) {

@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -18,16 +19,16 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +39,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The functions of the state that a claim can name, each with its Java and the condition under which it exists. */
+/** The functions of the state, whatever its modifiers, each with its Java and the condition under which it exists. */
 public final class StateAccessPaths {
     private static final Var OWNER = Var.fresh("p", Sort.PID);
 
@@ -78,6 +79,7 @@ public final class StateAccessPaths {
      * @param levels the collections that it is in, the outermost first
      * @param guard over the process and the keys; where it is false, the Java throws
      * @param record the path of the record of which it is a component, or nothing
+     * @param named the fields and classes that must be accessible to its Java
      */
     record Part(
             Function function,
@@ -86,7 +88,8 @@ public final class StateAccessPaths {
             Tense tense,
             List<Keys> levels,
             Term guard,
-            Optional<String> record) {
+            Optional<String> record,
+            List<AnnotatedElement> named) {
         boolean isSet() {
             return type == PidSet.class || type == Set.class;
         }
@@ -150,14 +153,15 @@ public final class StateAccessPaths {
     }
 
     private final Class<?> type;
+    private final JavaAccess access;
     private final Map<Function, Part> parts = new LinkedHashMap<>();
     private final Map<Term, Class<?>> cases = new HashMap<>();
-    private final Set<StateVariable> named = new HashSet<>();
     private final Set<String> components = new HashSet<>();
 
     /** The initial value of a field is a part only if the specification speaks of it. */
     public StateAccessPaths(Protocol<?> protocol, RoundSystem system) {
         this.type = protocol.type();
+        this.access = new JavaAccess(type);
         for (Tense tense : List.of(Tense.NOW, Tense.INITIAL)) {
             for (int i = 0; i < system.variables().size(); i++) {
                 Field field = protocol.fields().fields().get(i);
@@ -166,38 +170,60 @@ public final class StateAccessPaths {
                         && layout.functions().stream().map(tense::of).noneMatch(system::speaksOf)) {
                     continue;
                 }
-                String owner = "@."
-                        + ProtocolStructure.owners(protocol).get(i).prefix().replace(".", "().");
-                Place place = new Place(tense, List.of(), Literal.TRUE, false, Optional.empty());
+                SequencePart part = ProtocolStructure.owners(protocol).get(i);
+                String owner = "@" + part.prefix().replaceAll("(\\w+)\\.", ".$1()");
+                Place place = new Place(tense, List.of(), Literal.TRUE, false, Optional.empty(), List.of());
                 if (field.getDeclaringClass() == DecidingProcess.class && layout instanceof Layout.Maybe decision) {
-                    Term decided = add(decision.present(), owner + "decided()", boolean.class, place);
-                    named.add(system.variables().get(i));
-                    walk(decision.content(), owner + "decision()", place.where(decided));
-                } else if (isVisible(field)) {
-                    named.add(system.variables().get(i));
-                    walk(layout, owner + field.getName(), place);
+                    Term decided = add(decision.present(), owner + ".decided()", boolean.class, place);
+                    walk(decision.content(), owner + ".decision()", place.where(decided));
+                } else {
+                    field(layout, owner, part.type(), field, place);
                 }
             }
         }
     }
 
     /** A place is raw behind a cast to a generic class, where Java forgets the type arguments. */
-    private record Place(Tense tense, List<Keys> levels, Term guard, boolean isRaw, Optional<String> record) {
+    private record Place(
+            Tense tense,
+            List<Keys> levels,
+            Term guard,
+            boolean isRaw,
+            Optional<String> record,
+            List<AnnotatedElement> named) {
+        Place naming(List<? extends AnnotatedElement> more) {
+            return new Place(
+                    tense,
+                    levels,
+                    guard,
+                    isRaw,
+                    record,
+                    Stream.<AnnotatedElement>concat(named.stream(), more.stream())
+                            .toList());
+        }
+
         Place castTo(Class<?> type) {
-            return new Place(tense, levels, guard, isRaw || type.getTypeParameters().length > 0, record);
+            return new Place(tense, levels, guard, isRaw || type.getTypeParameters().length > 0, record, named)
+                    .naming(List.of(type));
         }
 
         Place where(Term condition) {
-            return new Place(tense, levels, Terms.and(guard, condition), isRaw, record);
+            return new Place(tense, levels, Terms.and(guard, condition), isRaw, record, named);
         }
 
         Place inRecord(String path) {
-            return new Place(tense, levels, guard, isRaw, Optional.of(path));
+            return new Place(tense, levels, guard, isRaw, Optional.of(path), named);
         }
 
         Place keyed(Keys keys) {
             return new Place(
-                    tense, Stream.concat(levels.stream(), Stream.of(keys)).toList(), guard, isRaw, Optional.empty());
+                            tense,
+                            Stream.concat(levels.stream(), Stream.of(keys)).toList(),
+                            guard,
+                            isRaw,
+                            Optional.empty(),
+                            named)
+                    .naming(List.of(keys.type()));
         }
 
         Term apply(Function now, List<Var> key) {
@@ -291,34 +317,26 @@ public final class StateAccessPaths {
                 .anyMatch(it -> it.matches("isPresent|isEmpty|get(AsInt|AsLong)?") && java.contains("." + it + "()"));
     }
 
-    /** Whether a claim can read the field. */
-    boolean canName(StateVariable field) {
-        return named.contains(field);
+    /** How Java reads fields and parameters. */
+    public JavaAccess access() {
+        return access;
     }
 
-    /** Whether a claim can read the field of the process that has this name. */
-    boolean isVisible(String name) {
-        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
-            for (Field field : c.getDeclaredFields()) {
-                if (field.getName().equals(name)) {
-                    return isVisible(field);
-                }
-            }
+    /** The fields and classes that the Java of some part names, and the classes of its values. */
+    public Set<AnnotatedElement> named() {
+        Set<AnnotatedElement> named = new LinkedHashSet<>(cases.values());
+        for (Part part : all()) {
+            named.addAll(part.named());
+            named.add(part.type());
+            part.levels().forEach(level -> named.addAll(level.components()));
         }
-        return false;
-    }
-
-    private boolean isVisible(Field field) {
-        Class<?> owner = field.getDeclaringClass();
-        int modifiers = field.getModifiers();
-        return owner.isNestmateOf(type)
-                || Modifier.isPublic(modifiers)
-                || (!Modifier.isPrivate(modifiers) && owner.getPackageName().equals(type.getPackageName()));
+        return named;
     }
 
     private Term add(Function now, String path, Class<?> declared, Place place) {
         Function function = place.tense().of(now);
-        Part part = new Part(function, path, declared, place.tense(), place.levels(), place.guard(), place.record());
+        Part part = new Part(
+                function, path, declared, place.tense(), place.levels(), place.guard(), place.record(), place.named());
         parts.put(function, part);
         return part.at(List.copyOf(arguments(place.levels())));
     }
@@ -340,7 +358,7 @@ public final class StateAccessPaths {
                     add(maybe.present(), path + (maybe.optional() ? ".isPresent()" : " != null"), boolean.class, place);
             walk(maybe.content(), maybe.optional() ? path + ".get()" : path, place.where(present));
         } else if (layout instanceof Layout.Product product) {
-            product(product, typed(path, product.type(), place), place);
+            product(product, typed(path, product.type(), place), place.naming(List.of(product.type())));
         } else if (layout instanceof Layout.Choice choice) {
             Term kind = add(choice.kind(), path, Object.class, place);
             for (Layout.Case each : choice.cases()) {
@@ -376,13 +394,22 @@ public final class StateAccessPaths {
                                 place.where(present));
                     }
                 }
-            } else if (!ObjectReflection.isOfJdk(whole)
-                    && isVisible(ObjectReflection.of(whole).fields().get(i))) {
-                walk(
+            } else if (!ObjectReflection.isOfJdk(whole)) {
+                field(
                         component,
-                        path + "." + ObjectReflection.of(whole).fields().get(i).getName(),
+                        path,
+                        whole,
+                        ObjectReflection.of(whole).fields().get(i),
                         place);
             }
+        }
+    }
+
+    private void field(Layout layout, String object, Class<?> ofObject, Field field, Place place) {
+        if (access.canBeOpened(field)) {
+            JavaAccess.FieldRead read = access.read(object, ofObject, field);
+            Place inside = read.through() == ofObject ? place : place.castTo(read.through());
+            walk(layout, read.java(), inside.naming(read.named()));
         }
     }
 

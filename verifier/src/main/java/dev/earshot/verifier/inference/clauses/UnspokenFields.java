@@ -22,13 +22,8 @@ public final class UnspokenFields {
             if (lacking.isEmpty()) {
                 continue;
             }
-            if (!parts.canName(variable)) {
-                phrases.add(variable.name() + " (not visible to a claim)");
-            } else {
-                boolean areEntries =
-                        lacking.stream().allMatch(it -> it.parameters().size() > 1);
-                phrases.add((areEntries ? "the contents of " : "some parts of ") + variable.name());
-            }
+            boolean areEntries = lacking.stream().allMatch(it -> it.parameters().size() > 1);
+            phrases.add((areEntries ? "the contents of " : "some parts of ") + variable.name());
         }
         return phrases;
     }

@@ -15,10 +15,12 @@ import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,7 +76,8 @@ final class SpecStatementWriter {
                     all,
                     "spec.afterGoodRound(" + quoted(gap.termination()) + ", " + (gap.link() + 1) + ", " + quoted(name)
                             + ",\n        g -> "
-                            + terms.stream().map(this::conjunct).collect(Collectors.joining(" && ")) + ");",
+                            + terms.stream().map(this::conjunct).collect(Collectors.joining(" && ")) + ");"
+                            + comment(all, List.of()),
                     families(lemmas.stream().filter(it -> it.point() == point))));
         });
         return steps;
@@ -102,10 +105,19 @@ final class SpecStatementWriter {
                 claim,
                 JavaClaimPrinter.of(term, parts, List.of())
                         .map(java -> "spec.invariant(" + quoted(name) + ",\n        "
-                                + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";")
+                                + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";"
+                                + comment(term, namedRounds(claim)))
                         .orElseGet(() -> "// state "
                                 + quoted(property.map(GuidedClaim::name).orElse(name)) + " with spec.invariant"),
                 families(readings.stream()));
+    }
+
+    /** Says what the author must open before the Java compiles. */
+    private String comment(Term term, List<Class<?>> rounds) {
+        Set<AnnotatedElement> named = new LinkedHashSet<>(JavaClaimPrinter.named(term, parts));
+        named.addAll(rounds);
+        String comment = parts.access().comment(named);
+        return comment.isEmpty() ? "" : comment + "; verify --save-lemmas needs no such edit";
     }
 
     private static List<ConjectureFamily> families(Stream<CandidateLemma.AtPoint> lemmas) {
@@ -119,22 +131,33 @@ final class SpecStatementWriter {
         return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
+    /** The rounds after which it holds; none if it holds after all, or if their classes do not tell them apart. */
+    private List<Class<?>> namedRounds(GuidedClaim claim) {
+        List<Class<?>> rounds = protocol.rounds();
+        long names = rounds.stream()
+                .map(Class::getCanonicalName)
+                .filter(Objects::nonNull)
+                .distinct()
+                .count();
+        if (claim.at().size() == rounds.size() || protocol.roundOrder().opening() > 0 || names < rounds.size()) {
+            return List.of();
+        }
+        return IntStream.range(0, rounds.size())
+                .filter(round -> claim.at((round + 1) % rounds.size()).isPresent())
+                .<Class<?>>mapToObj(rounds::get)
+                .toList();
+    }
+
     private String atItsRounds(GuidedClaim claim, String java) {
         List<Class<?>> rounds = protocol.rounds();
         if (claim.at().size() == rounds.size()) {
             return java + ")";
         }
         RoundOrder order = protocol.roundOrder();
-        if (order.opening() == 0
-                && rounds.stream()
-                                .map(Class::getCanonicalName)
-                                .filter(Objects::nonNull)
-                                .distinct()
-                                .count()
-                        == rounds.size()) {
-            return IntStream.range(0, rounds.size())
-                    .filter(round -> claim.at((round + 1) % rounds.size()).isPresent())
-                    .mapToObj(round -> parts.name(rounds.get(round)) + ".class")
+        List<Class<?>> named = namedRounds(claim);
+        if (!named.isEmpty()) {
+            return named.stream()
+                    .map(round -> parts.name(round) + ".class")
                     .collect(Collectors.joining(", ", java + ")\n        .after(", ")"));
         }
         // names the rounds at which it is stated, or the others, whichever are fewer

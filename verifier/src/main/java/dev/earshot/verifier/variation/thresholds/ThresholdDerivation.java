@@ -14,6 +14,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.Pasted;
+import dev.earshot.verifier.inference.clauses.JavaAccess;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -21,6 +22,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.variation.thresholds.DerivedCondition.Limit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -312,10 +314,18 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
     }
 
     private List<String> statements(List<Inequality> condition) {
-        List<String> java = Stream.concat(fields.stream().map(field -> "p." + field), Stream.of("p.n()"))
-                .toList();
+        JavaAccess access = new JavaAccess(protocol.type());
+        List<String> java = new ArrayList<>();
+        List<AnnotatedElement> named = new ArrayList<>();
+        for (String field : fields) {
+            Optional<JavaAccess.FieldRead> read = access.parameter(field);
+            java.add(read.map(JavaAccess.FieldRead::java).orElse("p." + field));
+            read.ifPresent(it -> named.addAll(it.named()));
+        }
+        java.add("p.n()");
         return Stream.concat(ranges.added.stream(), condition.stream())
-                .map(it -> "spec.constrain(\"" + name(it) + "\", p -> " + it.text(java, " * ") + ");")
+                .map(it -> "spec.constrain(\"" + name(it) + "\", p -> " + it.text(java, " * ") + ");"
+                        + access.comment(named))
                 .toList();
     }
 
