@@ -26,6 +26,9 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
     /** How a run begins that is printed before the title of its report. */
     private static final String EARLY_RUN = "REFUTED  ";
 
+    /** The first line of a refusal, which is printed before the title too. */
+    private static final Pattern REFUSAL = Pattern.compile("\\S+: error: .*");
+
     static VerifyOutput of(String text) {
         List<String> lines = text.lines().toList();
         int result = Math.max(0, lines.size() - 1);
@@ -49,7 +52,7 @@ record VerifyOutput(List<String> passing, List<String> failing, List<String> res
             Matcher title = TITLE.matcher(line);
             if (title.matches()) {
                 current = isNamed(title.group(1), failures) ? failing : passing;
-            } else if (line.startsWith(EARLY_RUN)) {
+            } else if (line.startsWith(EARLY_RUN) || REFUSAL.matcher(line).matches()) {
                 current = failing;
             }
             current.add(line);

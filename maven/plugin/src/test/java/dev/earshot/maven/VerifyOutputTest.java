@@ -54,4 +54,23 @@ class VerifyOutputTest {
 
         assertThat(printed.result()).containsExactly("REACHED  Vote: decides", "RESULT reached=1");
     }
+
+    @Test
+    void a_refusal_before_its_title_belongs_to_the_failing_report() {
+        VerifyOutput output = VerifyOutput.of("""
+            Vote   4 obligations, 1 s
+            Root.java:4: error: floating-point arithmetic is not supported
+                in Root.Step.update
+            Root   0 obligations, 1 s
+            FAILED  Root cannot be read: Root.java:4
+            RESULT refused=1
+            """);
+
+        assertThat(output.passing()).containsExactly("Vote   4 obligations, 1 s");
+        assertThat(output.failing())
+                .containsExactly(
+                        "Root.java:4: error: floating-point arithmetic is not supported",
+                        "    in Root.Step.update",
+                        "Root   0 obligations, 1 s");
+    }
 }
