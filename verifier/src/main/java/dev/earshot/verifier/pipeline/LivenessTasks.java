@@ -7,6 +7,7 @@ import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.pipeline.liveness.LivenessBudget;
 import dev.earshot.verifier.pipeline.liveness.LivenessCheck;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
@@ -41,16 +42,17 @@ final class LivenessTasks {
 
     /** Runs the tasks; nothing if the verification is cancelled meanwhile. */
     List<LivenessRequirements> of(List<ClaimReport> claims, String className) {
+        long budget = LivenessBudget.of(claims, context.options.proving());
         List<Future<LivenessRequirements>> tasks = system.terminations().stream()
                 .filter(chain -> claims.stream()
                         .anyMatch(it -> it.name().equals(chain.name()) && it.verdict() instanceof Verdict.Proved))
-                .map(chain -> context.scheduler.workers().start(() -> of(chain, className)))
+                .map(chain -> context.scheduler.workers().start(() -> of(chain, className, budget)))
                 .toList();
         List<LivenessRequirements> found = tasks.stream().map(Workers::result).toList();
         return context.scheduler.isCancelled() ? List.of() : found;
     }
 
-    private LivenessRequirements of(GoodRoundChain chain, String className) {
+    private LivenessRequirements of(GoodRoundChain chain, String className, long budget) {
         Settings settings = LivenessCheck.limited(context.options.proving());
         int lastComposed = composed.stream()
                 .filter(each -> each.claim().equals(chain.name()))
@@ -62,11 +64,12 @@ final class LivenessTasks {
             LivenessCheck.Findings findings = context.results
                     .of(
                             LivenessCheck.Findings.class,
-                            () -> List.of(context.code.ofAll(), system, chain.name(), lastComposed, rules, settings))
+                            () -> List.of(
+                                    context.code.ofAll(), system, chain.name(), lastComposed, rules, settings, budget))
                     .orElse(() -> check.examine(
                             chain,
                             lastComposed,
-                            context.scheduler.prover(settings, Attempt.Stage.LIVENESS),
+                            context.scheduler.prover(settings, Attempt.Stage.LIVENESS, budget),
                             hasInferredGoals ? real.withInferredGoals() : real));
             return check.described(chain, findings, className);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {

@@ -13,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -118,6 +119,12 @@ public final class VerificationScheduler implements AutoCloseable {
         return cancelledWithAll(new Prover(settings, meter::spend, attempts.at(stage)));
     }
 
+    /** The same, which is also cancelled once it has spent so many units in all. It is for one thread. */
+    @SuppressWarnings("exports")
+    public Prover prover(Settings settings, Attempt.Stage stage, long units) {
+        return limited(settings, stage, units, meter::spend);
+    }
+
     /** One for cross-checks. The meter does not count it, since they run whenever a thread is idle. */
     public Prover proverForChecks(Settings settings) {
         return cancelledWithAll(new Prover(settings, units -> {}, attempts.at(Attempt.Stage.CROSS_CHECKS)));
@@ -125,8 +132,12 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** One for advice, which is also cancelled once it has spent so many units in all. The meter does not count them. */
     public Prover prover(Settings settings, long units) {
+        return limited(settings, Attempt.Stage.ADVICE, units, spent -> {});
+    }
+
+    private Prover limited(Settings settings, Attempt.Stage stage, long units, LongConsumer counted) {
         EffortMeter own = new EffortMeter();
-        Prover prover = new Prover(settings, own::spend, attempts.at(Attempt.Stage.ADVICE));
+        Prover prover = new Prover(settings, counted.andThen(own::spend), attempts.at(stage));
         own.whenReached(units, () -> {
             prover.cancel();
             return true;

@@ -26,8 +26,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the crashes that the good rounds of a proved claim tolerate, and the rounds that can close too early. */
 public final class LivenessCheck {
@@ -79,6 +77,7 @@ public final class LivenessCheck {
      * Asks the solver about one chain.
      *
      * @param lastComposed the last good round whose proof has used earlier ones, counted from 0; -1 if none has
+     * @param prover once it is cancelled, as when its budget is spent, the remaining rounds count as not checked
      * @param real runs the code on a counterexample
      */
     public Findings examine(GoodRoundChain chain, int lastComposed, Prover prover, Counterexamples<?> real) {
@@ -102,23 +101,46 @@ public final class LivenessCheck {
         }
 
         int last = early.isEmpty() ? -1 : Math.max(lastComposed, lastComposedByPart(chain, premises, prover));
-        NavigableMap<Integer, SuspectRound> doubts = new TreeMap<>();
-        Consumer<SuspectRound> note =
-                it -> doubts.merge(it.rule(), it, (known, other) -> hasCase(known) ? known : other);
-        early.tailMap(last, false).forEach((link, closing) -> {
-            int rule = Objects.requireNonNull(ruleOf.get(link));
-            if (!hasCase(doubts.get(rule))) {
-                doubt(closing, rule, prover, real).ifPresent(note);
-            }
-        });
+        List<ClosingQuestion> questions = new ArrayList<>();
+        early.tailMap(last, false)
+                .forEach((link, closing) ->
+                        questions.add(ClosingQuestion.alone(closing, Objects.requireNonNull(ruleOf.get(link)), real)));
         for (int end : ComposedClosingCheck.ends(system, chain, last)) {
             NavigableMap<Integer, EarlyClosingCheck> composed = early.headMap(end, true);
             if (!composed.isEmpty()) {
-                doubts(new ComposedClosingCheck(system, chain, end, composed), ruleOf.headMap(end, true), prover, real)
-                        .forEach(note);
+                ComposedClosingCheck together = new ComposedClosingCheck(system, chain, end, composed);
+                questions.add(ClosingQuestion.composed(together, ruleOf.headMap(end, true), real));
             }
         }
-        return new Findings(CrashTolerance.of(system, chain, demands), List.copyOf(doubts.values()));
+        return new Findings(CrashTolerance.of(system, chain, demands), doubts(questions, prover));
+    }
+
+    /**
+     * Takes each step for all questions before the next, costlier one. So a proof that uses up the prover's budget hides
+     * no small case of another round.
+     */
+    private static List<SuspectRound> doubts(List<ClosingQuestion> questions, Prover prover) {
+        NavigableMap<Integer, SuspectRound> doubts = new TreeMap<>();
+        List<ClosingQuestion> open = withoutCase(questions, 2, SMALL, prover, doubts);
+        open.removeIf(question -> doubts.keySet().containsAll(question.rules())
+                || (!prover.isCancelled() && question.isProved().test(prover)));
+        for (ClosingQuestion question : withoutCase(open, SMALL + 1, LARGEST, prover, doubts)) {
+            question.rules().forEach(rule -> doubts.putIfAbsent(rule, new SuspectRound(rule, Optional.empty())));
+        }
+        return List.copyOf(doubts.values());
+    }
+
+    /** Adds the cases in these groups to those known, and gives the questions for which none was found. */
+    private static List<ClosingQuestion> withoutCase(
+            List<ClosingQuestion> questions, int least, int largest, Prover prover, Map<Integer, SuspectRound> cases) {
+        List<ClosingQuestion> open = new ArrayList<>();
+        for (ClosingQuestion question : questions) {
+            boolean isSkipped = prover.isCancelled() || cases.keySet().containsAll(question.rules());
+            Optional<SuspectRound> found =
+                    isSkipped ? Optional.empty() : question.cases().search(prover, least, largest);
+            found.ifPresentOrElse(it -> cases.putIfAbsent(it.rule(), it), () -> open.add(question));
+        }
+        return open;
     }
 
     /**
@@ -147,35 +169,6 @@ public final class LivenessCheck {
         given.addAll(premises.conditions(chain.links().get(link), round));
         Term reached = LiveProcessTerms.stated(List.of(then), system.places().place(round + 1));
         return premises.sequent(chain.name(), given, then.name(), system.after(round, reached));
-    }
-
-    private static boolean hasCase(@Nullable SuspectRound doubt) {
-        return doubt != null && doubt.early().isPresent();
-    }
-
-    private static Optional<SuspectRound> doubt(
-            EarlyClosingCheck closing, int rule, Prover prover, Counterexamples<?> real) {
-        Optional<EarlyClosingExample> early = closing.smallCase(prover, 2, SMALL, real::execute);
-        if (early.isEmpty() && closing.reachesGoal(prover)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new SuspectRound(rule, early.or(() -> closing.smallCase(prover, SMALL + 1, LARGEST, real::execute))));
-    }
-
-    /** @param ruleOf by good round that may close early, the index of its rule */
-    private static List<SuspectRound> doubts(
-            ComposedClosingCheck together, Map<Integer, Integer> ruleOf, Prover prover, Counterexamples<?> real) {
-        Optional<ComposedClosingCheck.Found> early = together.smallCase(prover, 2, SMALL, real);
-        if (early.isEmpty() && together.reachesGoal(prover)) {
-            return List.of();
-        }
-        return early.or(() -> together.smallCase(prover, SMALL + 1, LARGEST, real))
-                .map(found -> List.of(new SuspectRound(
-                        Objects.requireNonNull(ruleOf.get(found.link())), Optional.of(found.example()))))
-                .orElseGet(() -> ruleOf.values().stream()
-                        .map(rule -> new SuspectRound(rule, Optional.empty()))
-                        .toList());
     }
 
     /** The findings as reports show them, with the positions in the code of this class. */
