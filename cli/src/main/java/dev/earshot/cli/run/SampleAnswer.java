@@ -24,9 +24,16 @@ import java.util.Optional;
  * What random runs say about each claim.
  *
  * @param steered the runs of whole phases, which follow a sample without a failure
+ * @param outages the runs with long outages, which follow steered ones without a failure
  * @param under what the heard-of sets satisfied, in words
  */
-record SampleAnswer(Protocol<?> protocol, Sample sample, Optional<Sample> steered, long seed, String under) {
+record SampleAnswer(
+        Protocol<?> protocol,
+        Sample sample,
+        Optional<Sample> steered,
+        Optional<Sample> outages,
+        long seed,
+        String under) {
     /** One claim or termination: what became of it, and more about that. */
     private record Row(ClaimStatus status, String verdict, String name, String more) {
         String text() {
@@ -73,7 +80,9 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, Optional<Sample> steere
     /** A claim was false, in this run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay, int tableWidth) {
         String afterwards = steered.map(it -> " and " + Words.count(it.rounds(), "round") + " of steered phases")
-                .orElse("");
+                        .orElse("")
+                + outages.map(it -> " and " + Words.count(it.rounds(), "round") + " with long outages")
+                        .orElse("");
         String text = refutation.text(tableWidth) + "  found after " + strength()
                 + afterwards + "   " + circumstances() + "\n"
                 + LauncherScript.showing(replay);

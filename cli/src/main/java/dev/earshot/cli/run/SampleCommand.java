@@ -27,6 +27,7 @@ import dev.earshot.specs.heardof.PredicateNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sample;
+import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.explore.ValuesNeeded;
 import java.nio.file.Path;
@@ -47,7 +48,13 @@ import picocli.CommandLine.Option;
         })
 public final class SampleCommand extends Question implements Shardable {
     private static final int STEERED_PHASES = 8;
-    private static final int MOST_STEERED_ROUNDS = 1_000_000;
+    private static final int MOST_FURTHER_ROUNDS = 1_000_000;
+
+    /**
+     * For each of the {@code --rounds}, the runs with outages get about so many steps of a process, and at least a round.
+     * They are long, so they are few, and in a small group their rounds are cheap.
+     */
+    private static final int OUTAGE_STEPS = 16;
 
     @Mixin
     ProtocolOptions protocol;
@@ -67,7 +74,8 @@ public final class SampleCommand extends Question implements Shardable {
             names = "--length",
             paramLabel = "COUNT",
             converter = OptionValues.Length.class,
-            description = "How many random rounds one run has (default: four phases, at least eight rounds).")
+            description =
+                    "How many random rounds one run has (default: four phases, at least eight rounds; 128 in the runs with long outages).")
     Integer length;
 
     @Option(
@@ -132,7 +140,7 @@ public final class SampleCommand extends Question implements Shardable {
                     + " parameter, and records and options of these");
         }
         Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
-        int perRun = length == null ? Math.max(8, 4 * algorithm.rounds().size()) : length;
+        int perRun = length == null ? usualLength(algorithm) : length;
         int runs = (rounds - 1) / perRun + 1;
         ValuesNeeded needed = ValuesNeeded.of(algorithm, group.n, Set.of());
         int drawn = values == null ? needed.usual() : values;
@@ -148,15 +156,39 @@ public final class SampleCommand extends Question implements Shardable {
                 : sample(console, algorithm, sampler, runs);
         Optional<Sample> steered =
                 sample.failure().isPresent() ? Optional.empty() : Optional.of(steered(algorithm, sampler));
+        Optional<Sample> outages = steered.filter(it -> it.failure().isEmpty() && hasOutages(algorithm))
+                .map(any -> outages(algorithm, sampler));
         ToldResultsGap.note(console, algorithm);
-        return answer(console, algorithm, predicate, sample, steered);
+        return answer(console, algorithm, predicate, sample, steered, outages);
     }
 
     /** These runs depend on each other, so they are made here, also where workers or shards made the others. */
     private Sample steered(Protocol<?> algorithm, SamplerText sampler) {
         return sampler.read(algorithm, group.n)
                 .rounds(length == null ? STEERED_PHASES * algorithm.rounds().size() : length)
-                .samplePhases(Math.min(rounds, MOST_STEERED_ROUNDS), this::isInterrupted);
+                .samplePhases(Math.min(rounds, MOST_FURTHER_ROUNDS), this::isInterrupted);
+    }
+
+    private static int usualLength(Protocol<?> algorithm) {
+        return Math.max(8, 4 * algorithm.rounds().size());
+    }
+
+    /**
+     * Up to the usual length, the partitions of the other runs last as long as an outage could. A merge gives what the
+     * release of its shards gave, and those before 0.9 had no such runs.
+     */
+    private boolean hasOutages(Protocol<?> algorithm) {
+        boolean isOfEarlierRelease = sharding.merged().stream()
+                .anyMatch(shards -> shards.study().earshot().matches("0\\.[0-8]\\..*"));
+        return !isOfEarlierRelease && (length == null || length > usualLength(algorithm));
+    }
+
+    /** Like the steered runs, these are made here, so that shards and workers make the same runs in every release. */
+    private Sample outages(Protocol<?> algorithm, SamplerText sampler) {
+        long budget = (long) rounds * Math.max(1, OUTAGE_STEPS / group.n);
+        return sampler.read(algorithm, group.n)
+                .rounds(length == null ? Math.min(rounds, Sampler.roundsWithOutages()) : length)
+                .sampleOutages(Math.min(budget, MOST_FURTHER_ROUNDS), this::isInterrupted);
     }
 
     private Sample merged(Console console, ShardSet shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
@@ -190,13 +222,14 @@ public final class SampleCommand extends Question implements Shardable {
             Protocol<P> algorithm,
             Optional<RoundPredicate<P>> predicate,
             Sample sample,
-            Optional<Sample> steered) {
-        SampleAnswer answer = new SampleAnswer(algorithm, sample, steered, seed, assumed(algorithm));
-        Optional<Trace> failure = steered.orElse(sample).failure();
+            Optional<Sample> steered,
+            Optional<Sample> outages) {
+        SampleAnswer answer = new SampleAnswer(algorithm, sample, steered, outages, seed, assumed(algorithm));
+        Optional<Trace> failure = outages.or(() -> steered).orElse(sample).failure();
         if (failure.isEmpty()) {
             return answer.unrefuted();
         }
-        Shrinker<P> shrinker = Shrinker.of(algorithm);
+        Shrinker<P> shrinker = outages.isPresent() ? Shrinker.of(algorithm).byStretches() : Shrinker.of(algorithm);
         Trace smallest = predicate.map(shrinker::under).orElse(shrinker).shrink(failure.get());
         Refutation<P> refutation = new Refutation<>(
                 algorithm, smallest, !smallest.violation().orElseThrow().isIndeterminate());

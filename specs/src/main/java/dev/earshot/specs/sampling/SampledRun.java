@@ -36,6 +36,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final RoundSource<P> source;
     private final Optional<Alterations<P>> alterations;
     private final Optional<LastingPartition> partition;
+    private final Optional<Outages<P>> outages;
     private final Consumer<Lockstep<P>> observer;
     private final RandomGenerator random;
     private final List<Object> inputs = new ArrayList<>();
@@ -56,6 +57,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             RoundSource<P> source,
             Optional<Alterations<P>> alterations,
             Optional<LastingPartition> partition,
+            Optional<Outages<P>> outages,
             RandomGenerator random,
             Consumer<Lockstep<P>> observer,
             OptionalInt telling) {
@@ -67,6 +69,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         this.source = source;
         this.alterations = alterations;
         this.partition = partition;
+        this.outages = outages;
         this.random = random;
         RecordedCoins tossed;
         Lockstep<P> started;
@@ -141,13 +144,21 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         int perPhase = order.perPhase();
         // good phases would end a partition
         int phases = randomRounds / perPhase;
-        int notBefore = perPhase * (partition.isPresent() ? phases : random.nextInt(phases + 1));
+        int notBefore = perPhase * (partition.isPresent() || outages.isPresent() ? phases : random.nextInt(phases + 1));
         boolean pending = exercise.isPresent();
         int made = 0;
         while (violation.isEmpty()) {
             if (pending && made >= notBefore && order.startsPhase(run.round()) && canStart(exercise.get())) {
                 pending = false;
                 goodPhases(exercise.get());
+            } else if (made < randomRounds && outages.isPresent()) {
+                Optional<HeardOfSets> sets = keptSets(outages.get());
+                if (sets.isEmpty()) {
+                    // the assumptions may allow no run of this length, which is no fault
+                    break;
+                }
+                step(sets.get());
+                made++;
             } else if (made < randomRounds) {
                 step(randomSets());
                 made++;
@@ -174,6 +185,11 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             return UnaryOperator.identity();
         }
         return sets -> alterations.get().alter(run, sets, random);
+    }
+
+    private Optional<HeardOfSets> keptSets(Outages<P> kept) {
+        UnaryOperator<HeardOfSets> network = network();
+        return run.reading("an assumption of " + protocol.name(), () -> kept.next(run.now(), network));
     }
 
     private HeardOfSets randomSets() {

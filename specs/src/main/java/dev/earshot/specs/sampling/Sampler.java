@@ -156,7 +156,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same; the observer sees each run at the start of each round, and must not change it. */
     public Sample sample(IntPredicate progress, Consumer<Lockstep<P>> observer) {
-        return sample(0, progress, observer, run -> {});
+        return sample(0, false, progress, observer, run -> {});
     }
 
     /**
@@ -166,7 +166,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
      */
     @Internal
     public Sample sampleSchedules(IntPredicate progress, Consumer<Schedule> receiver) {
-        return sample(0, progress, run -> {}, run -> receiver.accept(run.schedule()));
+        return sample(0, false, progress, run -> {}, run -> receiver.accept(run.schedule()));
     }
 
     /** Skips this many runs of the same seed and executes the following ones; {@link Sample#then} joins such parts. */
@@ -176,7 +176,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same, with the callback of {@link #sample(IntPredicate)}, which does not count the skipped runs. */
     public Sample sampleFrom(int first, IntPredicate progress) {
-        return sample(first, progress, run -> {}, run -> {});
+        return sample(first, false, progress, run -> {}, run -> {});
     }
 
     /**
@@ -194,6 +194,30 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         return new SteeredSample<>(protocol, n, given, rounds).of(values, domain(), seed, budget, stopped);
     }
 
+    /**
+     * Runs in which the network keeps each partition for up to 64 rounds, as far as the assumptions allow it. A failure is
+     * best shrunk {@link Shrinker#byStretches by stretches}.
+     *
+     * @param budget the runs together have at least so many random rounds, unless one fails
+     * @param stopped asked after each run whether to stop
+     * @hidden
+     */
+    @Internal
+    public Sample sampleOutages(long budget, BooleanSupplier stopped) {
+        int count = Math.toIntExact((budget - 1) / Math.max(1, rounds) + 1);
+        return runs(count).sample(0, true, done -> !stopped.getAsBoolean(), run -> {}, run -> {});
+    }
+
+    /**
+     * The usual length of a run with outages.
+     *
+     * @hidden
+     */
+    @Internal
+    public static int roundsWithOutages() {
+        return Outages.USUAL_RUN;
+    }
+
     private List<Object> domain() {
         try {
             return protocol.inputs().domain(values, n);
@@ -204,7 +228,11 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
     }
 
     private Sample sample(
-            int first, IntPredicate progress, Consumer<Lockstep<P>> observer, Consumer<SampledRun<P>> ended) {
+            int first,
+            boolean hasOutages,
+            IntPredicate progress,
+            Consumer<Lockstep<P>> observer,
+            Consumer<SampledRun<P>> ended) {
         List<Object> domain = domain();
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());
@@ -232,7 +260,11 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
                     claims,
                     source,
                     alterations,
-                    partition(first + run, random),
+                    hasOutages ? Optional.empty() : partition(first + run, random),
+                    hasOutages
+                            ? Optional.of(
+                                    new Outages<>(source, protocol.roundOrder().perPhase(), random))
+                            : Optional.empty(),
                     random,
                     observer,
                     tells ? OptionalInt.of(first + run) : OptionalInt.empty());

@@ -4,6 +4,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -34,12 +35,28 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
             Smaller::lowerInputs,
             Smaller::fewerChoices);
 
+    /** The same for {@link #byStretches}. */
+    private static final List<Function<Smaller, Stream<Schedule>>> KINDS_BY_STRETCHES = List.of(
+            steps -> steps.stretches().fewerRounds(),
+            Smaller::fewerProcesses,
+            steps -> steps.stretches().fewerChanges(),
+            Smaller::fewerAltered,
+            steps -> steps.stretches().fewerMissing(),
+            Smaller::lowerInputs,
+            Smaller::fewerChoices);
+
     private final Protocol<P> protocol;
     private final List<Assumption<P>> assumptions;
 
     private final long budget;
+    private final List<Function<Smaller, Stream<Schedule>>> kinds;
 
-    private Shrinker(Protocol<P> protocol, List<Assumption<P>> assumptions, long budget) {
+    private Shrinker(
+            Protocol<P> protocol,
+            List<Assumption<P>> assumptions,
+            long budget,
+            List<Function<Smaller, Stream<Schedule>>> kinds) {
+        this.kinds = kinds;
         this.budget = budget;
         this.protocol = protocol;
         this.assumptions = assumptions;
@@ -47,19 +64,29 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
 
     /** Shrinks within the assumptions of the algorithm's specification. */
     public static <P extends RoundProcess<?, ?>> Shrinker<P> of(Protocol<P> protocol) {
-        return new Shrinker<>(protocol, protocol.spec().assumptions(), Long.MAX_VALUE);
+        return new Shrinker<>(protocol, protocol.spec().assumptions(), Long.MAX_VALUE, KINDS);
     }
 
     /** Shrinks within this predicate instead. */
     public Shrinker<P> under(RoundPredicate<P> predicate) {
-        return new Shrinker<>(protocol, Sampler.assumed(predicate), budget);
+        return new Shrinker<>(protocol, Sampler.assumed(predicate), budget, kinds);
     }
 
     /**
      * Gives up each kind of step once the runs tried for it have this many rounds in all, counted for each process.
      */
     public Shrinker<P> within(long steps) {
-        return new Shrinker<>(protocol, assumptions, steps);
+        return new Shrinker<>(protocol, assumptions, steps, kinds);
+    }
+
+    /**
+     * Changes consecutive rounds with equal heard-of sets together, as suits a run with long outages.
+     *
+     * @hidden
+     */
+    @Internal
+    public Shrinker<P> byStretches() {
+        return new Shrinker<>(protocol, assumptions, budget, KINDS_BY_STRETCHES);
     }
 
     /**
@@ -120,12 +147,12 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
         });
         Trace smallest = given;
         List<AtomicLong> budgets =
-                KINDS.stream().map(kind -> new AtomicLong(budget)).toList();
+                kinds.stream().map(kind -> new AtomicLong(budget)).toList();
         boolean smaller = true;
         while (smaller) {
             smaller = false;
-            for (Function<Smaller, Stream<Schedule>> kind : KINDS) {
-                AtomicLong left = budgets.get(KINDS.indexOf(kind));
+            for (Function<Smaller, Stream<Schedule>> kind : kinds) {
+                AtomicLong left = budgets.get(kinds.indexOf(kind));
                 Optional<Trace> next = smaller(smallest, claim, kind, left);
                 while (next.isPresent()) {
                     smallest = next.get();

@@ -34,6 +34,11 @@ final class Smaller {
         this.rounds = from.rounds().size();
     }
 
+    /** The steps that change whole stretches of equal rounds. */
+    Stretches stretches() {
+        return new Stretches(this, from, order);
+    }
+
     /** Removes consecutive rounds, half of them or fewer; removes whole phases with and without their coordinators. */
     Stream<Schedule> fewerRounds() {
         int perPhase = order.perPhase();
@@ -44,7 +49,7 @@ final class Smaller {
                         .flatMap(start -> withoutRounds(start, start + size)));
     }
 
-    private Stream<Schedule> withoutRounds(int start, int end) {
+    Stream<Schedule> withoutRounds(int start, int end) {
         List<HeardOfSets> kept = new ArrayList<>(from.rounds());
         kept.subList(start, end).clear();
         List<RecordedCoins.Toss> coins = from.coins().stream()
@@ -198,7 +203,7 @@ final class Smaller {
                 .map(q -> changed(r, r + 1, sets -> sets.with(p, sets.of(p).with(q)))));
     }
 
-    private Schedule changed(int start, int end, UnaryOperator<HeardOfSets> change) {
+    Schedule changed(int start, int end, UnaryOperator<HeardOfSets> change) {
         List<HeardOfSets> sets = new ArrayList<>(from.rounds());
         sets.subList(start, end).replaceAll(change);
         return new Schedule(from.protocol(), from.parameters(), from.inputs(), from.coordinators(), from.coins(), sets);
@@ -259,7 +264,7 @@ final class Smaller {
         return Stream.concat(coordinators, coins);
     }
 
-    private Stream<Pid> pids() {
+    Stream<Pid> pids() {
         return IntStream.range(0, n).mapToObj(Pid::of);
     }
 }

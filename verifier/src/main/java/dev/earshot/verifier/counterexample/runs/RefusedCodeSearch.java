@@ -76,6 +76,18 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
             if (sampled.runs().isEmpty()) {
                 searched.addAll(explore(protocol, claims, STATES * options.states(), explored, cancelled, attempts));
             }
+            if (sampled.runs().isEmpty() && !explored.isRefuted() && RunSearchLimits.affordsSampling(options)) {
+                new OutageEngine(protocol, cancelled)
+                        .traced(
+                                attempts,
+                                "refused/outages",
+                                new RunSearchQuery(
+                                        RunSearchQuery.Goal.BREAK,
+                                        claims,
+                                        RunSearchQuery.Bounds.NONE,
+                                        RunSearchQuery.Budget.of(0)),
+                                (claim, run) -> explored.add(RunSearchFindings.Quality.MINIMAL, claim, run));
+            }
             Map<String, Trace> runs = sampled.runs().isEmpty() ? explored.broken() : sampled.runs();
             return new RefusedCodeSearch(
                     runs,

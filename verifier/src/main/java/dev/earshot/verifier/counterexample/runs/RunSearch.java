@@ -28,5 +28,7 @@ public enum RunSearch {
     /** The same for an operation that throws. */
     THROWING_CODE,
     /** Many random runs. */
-    THOROUGH_SAMPLE
+    THOROUGH_SAMPLE,
+    /** Random runs with long outages. They come last, since any other run is easier to read. */
+    OUTAGES
 }

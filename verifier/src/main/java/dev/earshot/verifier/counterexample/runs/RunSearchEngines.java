@@ -20,6 +20,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
     final RunSearchEngine explicit;
     final BoundedModelChecking<P> bounded;
     final RunSearchEngine sampling;
+    final RunSearchEngine outages;
 
     private final Protocol<P> protocol;
     private final RoundSystem system;
@@ -41,6 +42,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
         this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
         this.sampling = new RandomSamplingEngine(protocol, findings, cancelled);
+        this.outages = new OutageEngine(protocol, cancelled);
     }
 
     RunSearchEngine blocks(int count, Restriction restriction) {

@@ -87,6 +87,7 @@ final class RunSearchQueries {
                                 n,
                                 limits.options().runningInAll()));
             case THOROUGH_SAMPLE -> sampleThoroughly();
+            case OUTAGES -> sampleOutages();
         }
     }
 
@@ -97,7 +98,7 @@ final class RunSearchQueries {
         boolean examinesAll = !(infers && claims.isGoalRefuted());
         return switch (search) {
             case STALLED_TERMINATIONS -> !isRefuted;
-            case THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE -> seeksFault;
+            case THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE, OUTAGES -> seeksFault;
             case BESIDE_COORDINATOR -> seeksFault && hasCoordinators();
             case SIX_PHASES, FOUR_BLOCKS -> seeksFault && !isRefuted;
             case BRIEF_SAMPLE -> examinesAll && limits.affordsSampling();
@@ -201,6 +202,11 @@ final class RunSearchQueries {
                     isAfterInference ? Stage.MODERATE : Stage.THOROUGH,
                     Set.of());
         }
+    }
+
+    private void sampleOutages() {
+        Set<String> names = engines.findings.isRefuted() ? claims.goals() : everything();
+        ask(RunSearch.OUTAGES, engines.outages, new RunSearchQuery(Goal.BREAK, names, Bounds.NONE, Budget.of(0)));
     }
 
     private void sample(RunSearch search, Set<String> names, Stage stage, Set<String> minor) {

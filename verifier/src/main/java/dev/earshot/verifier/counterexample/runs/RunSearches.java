@@ -155,7 +155,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
 
     /** Makes the rest of the searches, and the costly ones for smaller runs. */
     public void complete() {
-        searchThrough(RunSearch.THOROUGH_SAMPLE);
+        searchThrough(RunSearch.OUTAGES);
         minimiser.byBoundedModelChecking();
     }
 
