@@ -26,7 +26,7 @@ class ProgressBudgetTest {
                 .filter(cells -> cells[1].equals("liveness"))
                 .mapToLong(cells -> Long.parseLong(cells[6]))
                 .sum();
-        assertThat(effort).isBetween(1L, 6_000_000L);
+        assertThat(effort).isBetween(1L, 7_000_000L);
         assertThat(ran.out()).contains("enough() of round Collect (LateVerdict.java:55) is not checked");
         assertThat(ran.exit()).isZero();
     }

@@ -11,8 +11,8 @@ import java.util.List;
  * the effort of each proof, and each claim has a budget of its own, so neither the cache nor the threads change a result.
  */
 public final class LivenessBudget {
-    /** The budget beside a cheap proof. RaftElection, the costliest check of the catalogue, takes 2.8 million units. */
-    private static final long LEAST = 4_000_000;
+    /** The budget beside a cheap proof. AlteredAte takes 3.1 million units, and a search that fails takes a million. */
+    private static final long LEAST = 5_000_000;
 
     private LivenessBudget() {}
 

@@ -27,8 +27,8 @@ class LivenessBudgetTest {
                 .flatMap(List::stream)
                 .toList();
 
-        assertThat(LivenessBudget.of(cheap, Settings.USUAL)).isEqualTo(4_000_000);
-        assertThat(LivenessBudget.of(cheap, Settings.USUAL.times(3))).isEqualTo(12_000_000);
+        assertThat(LivenessBudget.of(cheap, Settings.USUAL)).isEqualTo(5_000_000);
+        assertThat(LivenessBudget.of(cheap, Settings.USUAL.times(3))).isEqualTo(15_000_000);
         assertThat(LivenessBudget.of(costly, Settings.USUAL)).isEqualTo(10_000 * effort);
     }
 
