@@ -2,6 +2,7 @@ package dev.earshot.specs;
 
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,11 @@ public final class GoodPhases<P> {
         }
     }
 
+    private static final int MOST_TIMES = 64;
+
     private final String name;
     private final StackTraceElement where;
+    private final int roundsPerPhase;
     private final List<Link<P>> links = new ArrayList<>();
     private final List<Assumption<P>> pending = new ArrayList<>();
     private final Consumer<String> reserve;
@@ -48,16 +52,26 @@ public final class GoodPhases<P> {
     private boolean isReplaced;
     /** Whether a sequence has it from its second part. */
     boolean isOfPart;
+    /** The links before {@link #times}; empty if that was not called. */
+    private List<Link<P>> unrepeated = List.of();
+
+    private int times = 1;
 
     /** @param reserve refuses a name that the specification has already */
-    GoodPhases(String name, StackTraceElement where, Consumer<String> reserve) {
+    GoodPhases(String name, StackTraceElement where, int roundsPerPhase, Consumer<String> reserve) {
+        this.roundsPerPhase = roundsPerPhase;
         this.reserve = reserve;
         this.name = name;
         this.where = where;
     }
 
-    GoodPhases(String name, StackTraceElement where, Optional<Claim.OfState<P>> start, List<Link<P>> links) {
-        this(name, where, any -> {});
+    GoodPhases(
+            String name,
+            StackTraceElement where,
+            int roundsPerPhase,
+            Optional<Claim.OfState<P>> start,
+            List<Link<P>> links) {
+        this(name, where, roundsPerPhase, any -> {});
         this.start = start.orElse(null);
         this.links.addAll(links);
         this.hasGoal = true;
@@ -90,6 +104,16 @@ public final class GoodPhases<P> {
      * number of its round, as in {@code all agree (round 2)}.
      */
     public GoodPhases<P> then(String name, StateClaim<P> claim) {
+        requireOpen();
+        Link<P> link = new Link<>(pending, numberedIfKnown(name, links.size() + 1), claim, Spec.caller());
+        reserve.accept(nameOf(link));
+        links.add(link);
+        hasGoal = true;
+        pending.clear();
+        return this;
+    }
+
+    private void requireOpen() {
         if (isOfPart) {
             throw new ProtocolException("termination \"" + this.name + "\" belongs to a part, and is extended at "
                     + ProtocolException.place(Spec.caller())
@@ -99,12 +123,78 @@ public final class GoodPhases<P> {
             throw new ProtocolException("termination \"" + this.name + "\" is extended at "
                     + ProtocolException.place(Spec.caller()) + ", after afterGoodRound; state all its rounds first");
         }
-        Link<P> link = new Link<>(pending, numberedIfKnown(name, links.size() + 1), claim, Spec.caller());
-        reserve.accept(nameOf(link));
-        links.add(link);
-        hasGoal = true;
-        pending.clear();
+        if (!unrepeated.isEmpty()) {
+            throw new ProtocolException("termination \"" + this.name + "\" is extended at "
+                    + ProtocolException.place(Spec.caller()) + ", after times(" + times + "); call times once, last");
+        }
+    }
+
+    /**
+     * Lets the good rounds come so many times in a row. Call it last. The goal, and the claims of the other rounds, are
+     * made of the last time only; the verifier infers what holds before.
+     *
+     * <pre>{@code
+     * spec.termination("all decide")
+     *         .when(PerRound.uniformMoreThan(2, 3))
+     *         .then("all have decided", Consensus.allDecided())
+     *         .times(2);
+     * }</pre>
+     *
+     * <p>Each time begins with a phase. If the good rounds end within a phase, the rest of that phase has no conditions.
+     *
+     * @param count from 1 to 64
+     * @throws ProtocolException if the count is out of range, or the good rounds do not end in a goal
+     * @since 0.9.0
+     */
+    public GoodPhases<P> times(int count) {
+        requireOpen();
+        if (count < 1 || count > MOST_TIMES) {
+            throw new ProtocolException("termination \"" + name + "\" at " + ProtocolException.place(Spec.caller())
+                    + ": times(" + count + "); good rounds come from 1 to " + MOST_TIMES + " times");
+        }
+        unrepeated = links();
+        times = count;
+        links.clear();
+        links.addAll(GoodRoundRepetition.of(unrepeated, count, roundsPerPhase));
+        List<String> reserved = unrepeated.stream().map(this::nameOf).toList();
+        links.stream().map(this::nameOf).filter(it -> !reserved.contains(it)).forEach(reserve);
         return this;
+    }
+
+    /**
+     * The argument of {@link #times(int)}, or 1.
+     *
+     * @hidden
+     */
+    @Internal
+    public int timesStated() {
+        return times;
+    }
+
+    /**
+     * The largest argument of {@link #times(int)}.
+     *
+     * @hidden
+     */
+    @Internal
+    public static int mostTimes() {
+        return MOST_TIMES;
+    }
+
+    /**
+     * A copy as it was before {@link #times(int)}.
+     *
+     * @hidden
+     */
+    @Internal
+    public GoodPhases<P> once() {
+        return new GoodPhases<>(name, where, roundsPerPhase, start(), unrepeated.isEmpty() ? links() : unrepeated);
+    }
+
+    /** A copy whose good rounds come so many times, without the claims of these names. */
+    GoodPhases<P> restated(int count, List<String> dropped) {
+        List<Link<P>> kept = GoodRoundRepetition.without(once().links(), dropped);
+        return new GoodPhases<>(name, where, roundsPerPhase, start(), kept).times(count);
     }
 
     /**
@@ -123,7 +213,7 @@ public final class GoodPhases<P> {
         return isKnown ? name + " (round " + round + ")" : name;
     }
 
-    private static String bare(int round) {
+    static String bare(int round) {
         return "round " + round + " is over";
     }
 
@@ -136,11 +226,13 @@ public final class GoodPhases<P> {
 
     /** A copy with a claim for that round; another specification may share this object. */
     GoodPhases<P> with(int round, String reached, StateClaim<P> claim, StackTraceElement stated) {
-        GoodPhases<P> copy = new GoodPhases<>(name, where, start(), links());
+        GoodPhases<P> copy = new GoodPhases<>(name, where, roundsPerPhase, start(), links());
         copy.links.set(
                 round - 1,
                 new Link<>(links.get(round - 1).conditions(), numberedIfKnown(reached, round), claim, stated));
         copy.isOfPart = isOfPart;
+        copy.unrepeated = unrepeated;
+        copy.times = times;
         isReplaced = true;
         return copy;
     }

@@ -65,7 +65,7 @@ public record SequenceSpecBuilder<P>(Spec<P> spec) {
     /** Adds a termination. */
     public void termination(
             String name, StackTraceElement where, Optional<Claim.OfState<P>> start, List<GoodPhases.Link<P>> links) {
-        GoodPhases<P> phases = new GoodPhases<>(name, where, start, links);
+        GoodPhases<P> phases = new GoodPhases<>(name, where, spec.roundsPerPhase(), start, links);
         phases.isOfPart = true;
         spec.terminations.add(phases);
     }
@@ -85,7 +85,11 @@ public record SequenceSpecBuilder<P>(Spec<P> spec) {
                     links.remove(links.size() - 1).conditions(), "the goal is reached", goal, where));
             Spec<P> one = new Spec<>(spec.phase);
             one.terminations.add(new GoodPhases<>(
-                    known.size() == 1 ? name : name + " (" + phases.name() + ")", where, phases.start(), links));
+                    known.size() == 1 ? name : name + " (" + phases.name() + ")",
+                    where,
+                    spec.roundsPerPhase(),
+                    phases.start(),
+                    links));
             spec.include(one, any -> true);
         }
     }

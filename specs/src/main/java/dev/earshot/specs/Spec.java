@@ -281,9 +281,25 @@ public final class Spec<P> {
 
     /** Termination as good phases. */
     public GoodPhases<P> termination(String name) {
-        GoodPhases<P> phases = new GoodPhases<>(unique(name), caller(), this::unique);
+        GoodPhases<P> phases = new GoodPhases<>(unique(name), caller(), roundsPerPhase(), this::unique);
         terminations.add(phases);
         return phases;
+    }
+
+    /** A specification that only collects claims has no rounds. */
+    int roundsPerPhase() {
+        return phase.isEmpty() ? 1 : RoundOrder.attachedTo(phase).perPhase();
+    }
+
+    /**
+     * Changes a termination as an author would who lets its good rounds come {@linkplain GoodPhases#times so many times}.
+     *
+     * @param dropped the claims of good rounds that a bare {@code then()} replaces
+     * @hidden
+     */
+    @Internal
+    public void restate(String termination, int times, List<String> dropped) {
+        terminations.replaceAll(it -> it.name().equals(termination) ? it.restated(times, dropped) : it);
     }
 
     /**
