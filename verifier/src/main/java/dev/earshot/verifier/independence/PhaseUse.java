@@ -45,6 +45,8 @@ final class PhaseUse {
     enum Stamps {
         /** Phases, beside constants that keep their values. */
         PHASES,
+        /** The same, where other numbers may grow without a bound, and are taken not to overflow. */
+        PHASES_BESIDE_COUNTERS,
         /** Phases, and constants of {@code init} that are as good as phases before the first. */
         RANKS,
         /** Numbers that the code counts itself, by adding 1 to one of them; the phase only selects coordinators. */
@@ -159,7 +161,7 @@ final class PhaseUse {
                 fields.put(f, layout);
             }
         }
-        if (stamps != Stamps.PHASES) {
+        if (isOrderOnly()) {
             return ordered(fields);
         }
         boolean isPlain = early <= 0
@@ -171,11 +173,15 @@ final class PhaseUse {
                 && Set.of(1L).containsAll(scales.values())
                 && fields.values().stream()
                         .allMatch(it -> it instanceof Layout.Plain plain && plain.type() == int.class);
-        if (!isPlain) {
+        if (!isPlain && stamps == Stamps.PHASES) {
             system.rounds().forEach(this::requireFinite);
         }
         return new TimestampAbstraction(
                 fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
+    }
+
+    private boolean isOrderOnly() {
+        return stamps == Stamps.RANKS || stamps == Stamps.BALLOTS;
     }
 
     private TimestampAbstraction ordered(Map<Integer, Layout> fields) {
@@ -252,7 +258,10 @@ final class PhaseUse {
 
     /** After an overflow, or with a value that the logic lacks, the code goes on where the relation does not. */
     private void requireExact(List<Definedness> ofMethod) {
-        certainty.doubtful(ofMethod).ifPresent(each -> {
+        List<Definedness> required = ofMethod.stream()
+                .filter(each -> stamps != Stamps.PHASES_BESIDE_COUNTERS || !each.isInRange())
+                .toList();
+        certainty.doubtful(required).ifPresent(each -> {
             place = each::where;
             throw new Obstacle("is read only on the condition that " + each.what());
         });
@@ -388,7 +397,7 @@ final class PhaseUse {
             return;
         }
         usesPhase = true;
-        if (stamps != Stamps.PHASES && !form.hasTimestamp() && form.least() > 0) {
+        if (isOrderOnly() && !form.hasTimestamp() && form.least() > 0) {
             // no phase is negative
             return;
         }

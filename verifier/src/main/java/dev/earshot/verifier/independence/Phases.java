@@ -82,6 +82,22 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
     }
 
     /**
+     * The same as {@link #of} for a search that has a budget of its own, and executes every run that it shows. A number that
+     * may grow or overflow is then no reason to keep the number of the round, unless it is computed from phases.
+     */
+    public static Phases besideCounters(
+            Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
+        return of(
+                        protocol,
+                        n,
+                        claims,
+                        Stamps.PHASES_BESIDE_COUNTERS,
+                        read -> new PhaseLinearityAnalysis(read, n, protocol.parameters(), false),
+                        checkpoint)
+                .orIfOnlyCoordinated(protocol);
+    }
+
+    /**
      * A coarser abstraction than that of {@link #of}, in which the constants of {@code init} are old timestamps like any
      * other; empty if code can tell them from those.
      */

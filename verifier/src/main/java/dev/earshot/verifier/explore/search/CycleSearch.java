@@ -250,38 +250,13 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
                 .toList();
     }
 
-    /** A way to go along the edge with the fewest messages missing. */
     private Schedules.Move move(int[] state, Graph.Edge edge) {
-        int n = plan.setup().n();
-        int[] best = new int[n];
-        int[] moved = new int[n];
-        int[] altered = new int[n];
-        int[] received = {-1};
-        expander.expand(state, hearings.get(edge.label() + 1).of(state), new Expander.Sink() {
-            @Override
-            public void next(int[] successor, int changed) {
-                int messages = 0;
-                for (int p = 0; p < n; p++) {
-                    messages += Integer.bitCount(expander.heard(p));
-                }
-                if (messages > received[0] && number(successor, edge.from()) == edge.to()) {
-                    received[0] = messages;
-                    System.arraycopy(successor, plan.layout().locals(), moved, 0, n);
-                    Arrays.setAll(altered, expander::altered);
-                    Arrays.setAll(best, expander::heard);
-                }
-            }
-
-            @Override
-            public void undefined() {
-                // not along this edge
-            }
-        });
-        if (received[0] < 0) {
-            plan.refuseDoubtful("a round led from one state to another, and not when it was run again");
-            throw new AssertionError("no round leads from state " + edge.from() + " to " + edge.to());
-        }
-        return new Schedules.Move(best, altered, moved, Schedules.identity(n));
+        return FullestRound.of(
+                plan,
+                expander,
+                state,
+                hearings.get(edge.label() + 1).of(state),
+                successor -> number(successor, edge.from()) == edge.to());
     }
 
     private List<String> notes() {

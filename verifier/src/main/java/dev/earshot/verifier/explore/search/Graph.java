@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.verifier.graph.Components;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -41,6 +42,24 @@ public final class Graph {
 
     int size() {
         return targets.size();
+    }
+
+    /** The nodes that the edges of this one lead to. */
+    int[] targets(int node) {
+        return targets.get(node);
+    }
+
+    /** The components that some edge leaves. */
+    BitSet left(int[] component) {
+        BitSet left = new BitSet();
+        for (int from = 0; from < size(); from++) {
+            for (int to : targets.get(from)) {
+                if (component[to] != component[from]) {
+                    left.set(component[from]);
+                }
+            }
+        }
+        return left;
     }
 
     long edges() {

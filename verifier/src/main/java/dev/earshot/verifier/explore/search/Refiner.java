@@ -34,6 +34,7 @@ final class Refiner {
     private final Deadline deadline;
     private final Set<String> names;
     private Protocol<?> protocol;
+    private boolean toleratesCounters;
 
     /** Null as long as nobody asked: reading the code takes time. */
     private Phases phases;
@@ -59,7 +60,15 @@ final class Refiner {
         names.add(GOAL);
     }
 
+    /** From here on, a field that may grow does not make states keep the number of the round. */
+    void tolerateCounters() {
+        toleratesCounters = true;
+    }
+
     private Phases analysed() {
+        if (toleratesCounters) {
+            return Phases.besideCounters(protocol, setup.n(), names, deadline::check);
+        }
         return setup.origin().isPresent()
                 ? Phases.fromAnyState(protocol, setup.n(), names, deadline::check)
                 : Phases.of(protocol, setup.n(), names, deadline::check);

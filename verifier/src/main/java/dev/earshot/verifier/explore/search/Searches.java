@@ -289,12 +289,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
 
     /** Looks for runs that never reach the goal of good phases; processes are told apart. */
     public FairCycle cycle(GoodPhases<P> phases, Fairness<P> fairness) {
-        refiner.watch(
-                setup.protocol(), phases.links().get(phases.links().size() - 1).claim());
-        Kept kept = Kept.nothing(false)
-                .and(new Refinement(Refinement.What.NO_SYMMETRY, "a cycle is looked for among states as they are"));
-        return walked(
-                kept,
+        return walkedTowards(
+                phases,
                 plan -> plan.doubt().isPresent()
                         ? new FairCycle.Undecided(
                                 SearchSpace.DOUBTED + plan.doubt().orElseThrow(), List.of())
@@ -305,6 +301,21 @@ public final class Searches<P extends RoundProcess<?, ?>> {
                                         List.of())
                                 : new CycleSearch<>(plan, phases, fairness).run(),
                 why -> new FairCycle.Undecided(why, List.of()));
+    }
+
+    /** These searches, for walks that give a result even if their budget ends them. Those need no bound on rounds. */
+    Searches<P> toleratingCounters() {
+        refiner.tolerateCounters();
+        return this;
+    }
+
+    /** What a walk gives that tells processes apart, and evaluates the goal of good phases after every round. */
+    <T> T walkedTowards(GoodPhases<P> phases, Function<SearchSpace<P>, T> walk, Function<String, T> stopped) {
+        refiner.watch(
+                setup.protocol(), phases.links().get(phases.links().size() - 1).claim());
+        Kept kept = Kept.nothing(false)
+                .and(new Refinement(Refinement.What.NO_SYMMETRY, "a cycle is looked for among states as they are"));
+        return walked(kept, walk, stopped);
     }
 
     /**

@@ -1,0 +1,179 @@
+package dev.earshot.verifier.explore.search;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.verifier.explore.claims.ClaimChecks;
+import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.hearing.Expander;
+import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
+import dev.earshot.verifier.explore.hearing.Schedules;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.state.SearchSpace;
+import dev.earshot.verifier.explore.state.StateLayout;
+import dev.earshot.verifier.explore.step.LocalStep;
+import dev.earshot.verifier.explore.symmetry.Canonical;
+import dev.earshot.verifier.explore.symmetry.InitialStates;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The states in which the network may turn good: those that arbitrary rounds reach at the start of a phase. They are
+ * searched breadth-first within the budget, so a lasso from any of them is a real run, even if they are not all.
+ *
+ * @param <P> the process
+ */
+@NullMarked
+final class Prefixes<P extends RoundProcess<?, ?>> {
+    final SearchSpace<P> plan;
+    final GoodPhases<P> phases;
+
+    private final LocalStep<P> step;
+    private final Expander<P> expander;
+    private final Canonical<P> representative;
+    private final ClaimChecks<P> checks;
+    private final RoundGraph<P> reached;
+    private final int[] starts;
+    private final boolean areAll;
+
+    Prefixes(SearchSpace<P> plan, GoodPhases<P> phases) {
+        this.plan = plan;
+        this.phases = phases;
+        this.step = LocalStep.of(plan);
+        this.expander = new Expander<>(plan, step, null);
+        this.representative = new Canonical<>(plan, null);
+        this.checks = new ClaimChecks<>(plan, new Findings(0));
+        HeardOfAssignments<P> assumed =
+                new HeardOfAssignments<>(plan, plan.setup().assumptions());
+        this.reached = graph((state, position) -> assumed.of(state));
+        this.areAll = search();
+        this.starts = IntStream.range(0, reached.size()).filter(this::isStart).toArray();
+    }
+
+    /** Whether it has found all reachable states. */
+    private boolean search() {
+        InitialStates.each(plan, step, initial -> reached.root(initial, 0));
+        int bound = plan.rounds().bound();
+        for (int node = 0; node < reached.size(); node++) {
+            if (isSpent(reached) || (bound >= 0 && reached.depth(node) >= bound)) {
+                return false;
+            }
+            reached.expand(node);
+        }
+        return true;
+    }
+
+    private boolean isStart(int node) {
+        int[] state = reached.state(node);
+        return startsPhase(state)
+                && phases.start()
+                        .map(start -> checks.holds(start.name(), start.where(), start.claim(), state))
+                        .orElse(true);
+    }
+
+    /** A graph without nodes. */
+    RoundGraph<P> graph(RoundGraph.Network network) {
+        return new RoundGraph<>(plan, expander, representative, network);
+    }
+
+    /** Whether the graph has used up its budget. */
+    boolean isSpent(RoundGraph<P> graph) {
+        return isSpent(graph.size(), graph.steps());
+    }
+
+    /** The same for so many states and successors. */
+    boolean isSpent(long states, long steps) {
+        plan.deadline().check();
+        ExplorationOptions.Budget budget = plan.setup().options().budget();
+        long bytes = Integer.BYTES * (steps + 4 * states * plan.layout().width());
+        return states > budget.states() || steps > budget.steps() || bytes > budget.bytes();
+    }
+
+    /** Whether they lead to every reachable state. */
+    boolean areAll() {
+        return areAll;
+    }
+
+    /** The starts, those with the shortest prefix first. Each is known by a number that is not negative. */
+    int[] starts() {
+        return starts;
+    }
+
+    /** All reachable states are numbered below this. */
+    int size() {
+        return reached.size();
+    }
+
+    int[] state(int number) {
+        return reached.state(number);
+    }
+
+    boolean startsPhase(int[] state) {
+        return plan.rounds().order().startsPhase(state[StateLayout.ROUND]);
+    }
+
+    /** What the good round with this index satisfies; beyond the last one, what the rest of its phase does. */
+    List<Assumption<P>> conditions(int link) {
+        List<Assumption<P>> conditions = new ArrayList<>(plan.setup().assumptions());
+        if (link < phases.links().size()) {
+            conditions.addAll(phases.links().get(link).conditions());
+        }
+        return conditions;
+    }
+
+    boolean isGoal(int[] state) {
+        return holds(phases.links().size() - 1, state);
+    }
+
+    /** Whether the claim of a good round holds. Its code may throw in states that the author did not mean it for. */
+    boolean holds(int link, int[] state) {
+        GoodPhases.Link<P> it = phases.links().get(link);
+        try {
+            return checks.holds(it.reached(), it.where(), it.claim(), state);
+        } catch (ProtocolException e) {
+            return false;
+        }
+    }
+
+    /** The run that reaches a node of a graph whose roots are starts. */
+    Schedule runTo(RoundGraph<P> graph, int node) {
+        return schedule(pathTo(graph, node));
+    }
+
+    /** The lasso that reaches such a node, and then goes along the edges of a cycle. */
+    ExecutedLasso<P> lasso(RoundGraph<P> graph, List<Graph.Edge> cycle) {
+        List<RoundGraph.Step> rounds = pathTo(graph, cycle.get(0).from());
+        int start = rounds.size();
+        for (int lap = 0; lap < ExecutedLasso.LAPS; lap++) {
+            cycle.forEach(edge -> rounds.add(graph.step(edge.from(), edge.to())));
+        }
+        return new ExecutedLasso<>(plan.setup().protocol(), phases, schedule(rounds), start);
+    }
+
+    private List<RoundGraph.Step> pathTo(RoundGraph<P> graph, int node) {
+        List<RoundGraph.Step> rounds = new ArrayList<>(reached.pathTo(graph.origin(node)));
+        rounds.addAll(graph.pathTo(node));
+        return rounds;
+    }
+
+    private Schedule schedule(List<RoundGraph.Step> rounds) {
+        return new Schedules<>(plan, step, expander)
+                .of(
+                        rounds.stream().map(RoundGraph.Step::from).toList(),
+                        rounds.stream().map(this::move).toList(),
+                        Schedules.identity(plan.setup().n()));
+    }
+
+    private Schedules.Move move(RoundGraph.Step round) {
+        return FullestRound.of(plan, expander, round.from(), round.hearing(), successor -> {
+            int[] canonical = successor.clone();
+            representative.make(canonical, new int[plan.setup().n()]);
+            return Arrays.equals(canonical, round.to());
+        });
+    }
+}

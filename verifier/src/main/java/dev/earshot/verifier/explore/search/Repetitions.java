@@ -1,0 +1,26 @@
+package dev.earshot.verifier.explore.search;
+
+import dev.earshot.specs.lockstep.Trace;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** How often the good rounds of a termination must come in one group. */
+@NullMarked
+public sealed interface Repetitions {
+    /**
+     * The goal holds if they come so often, and a run misses it for each smaller number.
+     *
+     * @param falseClaims the claims of earlier good rounds that can still be false the last time
+     * @param isOfAllStarts whether the budget sufficed for every start that was reached
+     */
+    record Enough(int times, List<String> falseClaims, boolean isOfAllStarts) implements Repetitions {}
+
+    /** They can repeat for ever without the goal, as this executed lasso shows. */
+    record Never(Trace lasso) implements Repetitions {}
+
+    /** The budget has ended the search before it had followed any start to the goal. */
+    record OutOfBudget() implements Repetitions {}
+
+    /** Neither a number nor a lasso can be given, for this reason. */
+    record Unknown(String why) implements Repetitions {}
+}

@@ -1,0 +1,182 @@
+package dev.earshot.verifier.explore.search;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
+import dev.earshot.verifier.explore.state.MaskSet;
+import dev.earshot.verifier.explore.state.Product;
+import dev.earshot.verifier.explore.state.SearchSpace;
+import dev.earshot.verifier.explore.state.StateLayout;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Looks for a run that blocks: after some prefix, every process hears exactly the live ones, all take turns as
+ * coordinators, and the goal is never reached.
+ *
+ * <p>Only coins give such a network a choice. So a cycle blocks only if no edge leaves its strongly connected component;
+ * from any other cycle, a fair coin escapes.
+ *
+ * <p>Processes may crash only where the good rounds tolerate that: for each good round, some round of the cycle satisfies
+ * its conditions although nobody hears them. A crashed process still listens in the model, and is not blamed if it alone
+ * misses the goal.
+ *
+ * @param <P> the process
+ */
+@NullMarked
+final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
+    private final Prefixes<P> prefixes;
+    private final SearchSpace<P> plan;
+    private final int n;
+    private final int everybody;
+    private final HeardOfAssignments<P> assumed;
+    private final List<HeardOfAssignments<P>> goodRounds;
+
+    /** Everybody hears exactly these processes. */
+    private final class Stable implements RoundGraph.Network {
+        private final int live;
+        private final List<Product> hearing;
+
+        Stable(int live) {
+            MaskSet[] sets = new MaskSet[n];
+            Arrays.fill(sets, MaskSet.only(n, live));
+            this.live = live;
+            this.hearing = List.of(new Product(sets, false));
+        }
+
+        @Override
+        public List<Product> hearing(int[] state, int position) {
+            return allows(assumed.of(state), live) ? hearing : List.of();
+        }
+
+        /** As when the algorithm runs, a crashed process has its turns too. */
+        @Override
+        public boolean chooses(int[] from, int[] to) {
+            StateLayout layout = plan.layout();
+            return layout.coordinator() < 0
+                    || plan.kept().hasOneCoordinator()
+                    || !plan.rounds().endsPhase(from[StateLayout.ROUND])
+                    || layout.coordinatorOf(to) == (layout.coordinatorOf(from) + 1) % n;
+        }
+
+        /** Whether the goal holds, or would if each crashed process were like a live one. */
+        boolean isGoal(int[] state) {
+            if (prefixes.isGoal(state)) {
+                return true;
+            }
+            int[] ofLive = state.clone();
+            int locals = plan.layout().locals();
+            for (int p = 0; p < n; p++) {
+                if ((live >>> p & 1) == 0) {
+                    ofLive[locals + p] = state[locals + Integer.numberOfTrailingZeros(live)];
+                }
+            }
+            return live != everybody && prefixes.isGoal(ofLive);
+        }
+    }
+
+    StableNetworkSearch(Prefixes<P> prefixes) {
+        this.prefixes = prefixes;
+        this.plan = prefixes.plan;
+        this.n = plan.setup().n();
+        this.everybody = (1 << n) - 1;
+        this.assumed = new HeardOfAssignments<>(plan, plan.setup().assumptions());
+        this.goodRounds = IntStream.range(0, prefixes.phases.links().size())
+                .mapToObj(link -> new HeardOfAssignments<>(plan, prefixes.conditions(link)))
+                .toList();
+    }
+
+    StableRuns run() {
+        if (plan.kept().several().isPresent()) {
+            return new StableRuns.Unknown("the code asks for the coordinators of several phases at once");
+        }
+        Optional<String> unknown = Optional.empty();
+        boolean needsLuck = false;
+        boolean isOfAllStarts = true;
+        for (int live : liveSets()) {
+            Stable network = new Stable(live);
+            Closure<P> closure = new Closure<>(prefixes, network, network::isGoal);
+            while (closure.grow()) {
+                Graph whole = closure.whole();
+                int[] component = whole.components();
+                BitSet open = whole.left(component);
+                Map<Integer, Boolean> tolerates = new HashMap<>();
+                Optional<List<Graph.Edge>> cycle = closure.cycle(
+                        whole,
+                        component,
+                        node -> !open.get(component[node])
+                                && tolerates.computeIfAbsent(
+                                        component[node], number -> tolerates(live, closure.graph, component, number)));
+                if (cycle.isPresent() && !closure.graph.hasThrown()) {
+                    return new StableRuns.Block(
+                            prefixes.lasso(closure.graph, cycle.get())
+                                    .checked(any -> plan.setup().assumptions()),
+                            PidSet.ofBits(everybody & ~live),
+                            live != everybody && unknown.isEmpty() && isOfAllStarts && prefixes.areAll());
+                }
+                needsLuck |= closure.cycle(whole, component, node -> open.get(component[node]))
+                        .isPresent();
+            }
+            if (closure.graph.hasThrown()) {
+                unknown = Optional.of("the code throws in a stable network");
+            }
+            unknown = unknown.or(closure::endless);
+            isOfAllStarts &= closure.isComplete();
+        }
+        return unknown.isPresent()
+                ? new StableRuns.Unknown(unknown.get())
+                : new StableRuns.End(needsLuck, isOfAllStarts);
+    }
+
+    /** All processes, and then the smaller sets with which each good round is possible in some reachable state. */
+    private List<Integer> liveSets() {
+        List<Integer> sets =
+                new ArrayList<>(IntStream.range(1, everybody).boxed().toList());
+        for (int link = 0; link < goodRounds.size() && !sets.isEmpty(); link++) {
+            Set<List<Product>> possible = new HashSet<>();
+            for (int number = 0; number < prefixes.size(); number++) {
+                int[] state = prefixes.state(number);
+                if (isPlaceOf(link, state)) {
+                    possible.add(goodRounds.get(link).of(state));
+                }
+            }
+            sets.removeIf(live -> possible.stream().noneMatch(hearing -> allows(hearing, live)));
+        }
+        sets.sort(Comparator.comparingInt(Integer::bitCount).reversed());
+        sets.add(0, everybody);
+        return sets;
+    }
+
+    private boolean tolerates(int live, RoundGraph<P> graph, int[] component, int number) {
+        List<int[]> states = IntStream.range(0, component.length)
+                .filter(node -> component[node] == number)
+                .mapToObj(graph::state)
+                .toList();
+        return live == everybody
+                || IntStream.range(0, goodRounds.size())
+                        .allMatch(link -> states.stream()
+                                .anyMatch(state -> isPlaceOf(link, state)
+                                        && allows(goodRounds.get(link).of(state), live)));
+    }
+
+    private boolean isPlaceOf(int link, int[] state) {
+        return plan.rounds().order().place(state[StateLayout.ROUND])
+                == plan.rounds().order().inPhases(link);
+    }
+
+    private boolean allows(List<Product> hearing, int live) {
+        int[] heard = new int[n];
+        Arrays.fill(heard, live);
+        return hearing.stream().anyMatch(product -> product.contains(heard));
+    }
+}

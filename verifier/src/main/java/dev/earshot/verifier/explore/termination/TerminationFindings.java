@@ -1,0 +1,165 @@
+package dev.earshot.verifier.explore.termination;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.search.GoodRoundSearches;
+import dev.earshot.verifier.explore.search.Repetitions;
+import dev.earshot.verifier.explore.search.StableRuns;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * Collects what groups show of one termination claim. The claim is about all groups, so the worst finding counts: a run
+ * that blocks, then a lasso of good rounds, then the largest number of repetitions.
+ */
+public final class TerminationFindings {
+    private final GoodPhases<?> phases;
+    private final TerminationWording wording;
+    private final SearchedGroups repeated = new SearchedGroups();
+    private final SearchedGroups stable = new SearchedGroups();
+    private final Set<String> falseClaims = new LinkedHashSet<>();
+
+    private int times = 1;
+
+    /** The size of the first group that needs so many times; 0 before there is one. */
+    private int neededAmong;
+
+    private Optional<Trace> never = Optional.empty();
+    private Optional<StableRuns.Block> block = Optional.empty();
+    private boolean needsLuck;
+
+    /** Why a group may need more than any number of repetitions. */
+    private Optional<String> doubtOfRepetitions = Optional.empty();
+
+    /** Why a group may block. */
+    private Optional<String> doubtOfStableRuns = Optional.empty();
+
+    /** Why a group was not searched. */
+    private Optional<String> skipped = Optional.empty();
+
+    /** No findings yet. */
+    public TerminationFindings(GoodPhases<?> phases) {
+        this.phases = phases;
+        this.wording = new TerminationWording(phases);
+    }
+
+    /**
+     * Searches one more group. Smaller groups should come first, since the first run of a kind is the one shown.
+     *
+     * @throws IllegalArgumentException if the options break a constraint
+     * @throws dev.earshot.specs.ProtocolException if the code of a condition or of {@code init} throws
+     */
+    public <P extends RoundProcess<?, ?>> void search(Protocol<P> protocol, ExplorationOptions options) {
+        GoodRoundSearches found = GoodRoundSearches.of(protocol, options, phases.name(), never.isPresent());
+        boolean isWhole = found.hasEveryState() && Explorer.triesEveryLie(protocol, options);
+        found.repetitions().ifPresent(it -> add(it, options.n(), isWhole));
+        found.stable().ifPresent(it -> add(it, options.n(), isWhole));
+        found.stopped().ifPresent(why -> skipped = Optional.of(why));
+    }
+
+    private void add(Repetitions found, int n, boolean isWhole) {
+        if (found instanceof Repetitions.Enough enough) {
+            repeated.add(n, isWhole && enough.isOfAllStarts());
+            falseClaims.addAll(enough.falseClaims());
+            atLeast(enough.times(), n);
+        } else if (found instanceof Repetitions.Never lasso) {
+            never = Optional.of(lasso.lasso());
+        } else if (found instanceof Repetitions.Unknown unknown) {
+            doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
+        } else {
+            skipped = Optional.of("the budget ran out");
+        }
+    }
+
+    private void add(StableRuns found, int n, boolean isWhole) {
+        if (found instanceof StableRuns.End end) {
+            stable.add(n, isWhole && end.isOfAllStarts());
+            needsLuck |= end.needsLuck();
+        } else if (found instanceof StableRuns.Block blocked) {
+            block = Optional.of(blocked);
+        } else if (found instanceof StableRuns.Unknown unknown) {
+            doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
+        }
+    }
+
+    private void atLeast(int count, int n) {
+        if (count > times || neededAmong == 0) {
+            times = count;
+            neededAmong = n;
+        }
+    }
+
+    /** Takes in a run that refutes the claim as it is stated. It may be of a group that is too large to search. */
+    public void addRefutation(Trace run) {
+        List<? extends GoodPhases.Link<?>> links = phases.links();
+        String broken = run.violation().orElseThrow().claim();
+        for (GoodPhases.Link<?> link : links) {
+            if (!broken.equals(phases.name() + ": " + link.reached())) {
+                continue;
+            }
+            if (link.equals(links.get(links.size() - 1))) {
+                atLeast(phases.timesStated() + 1, run.schedule().n());
+            } else {
+                falseClaims.add(link.reached());
+            }
+        }
+    }
+
+    /** Whether no further group can change the answer. */
+    public boolean isSettled() {
+        return block.isPresent();
+    }
+
+    /** The number of repetitions that no finding speaks against, if there is one. */
+    public OptionalInt times() {
+        boolean isOpen = block.isEmpty() && never.isEmpty() && doubtOfRepetitions.isEmpty();
+        return isOpen && times <= GoodPhases.mostTimes() ? OptionalInt.of(times) : OptionalInt.empty();
+    }
+
+    /** The claims of earlier good rounds that can be false although the goal is reached. */
+    public List<String> falseClaims() {
+        return List.copyOf(falseClaims);
+    }
+
+    /** Whether the answer covers every reachable state of the groups that were searched. */
+    public boolean isWhole() {
+        return skipped.isEmpty() && repeated.areWhole() && stable.areWhole();
+    }
+
+    /** The answer. */
+    public TerminationDiagnosis diagnosis(Trial trial) {
+        if (block.isPresent()) {
+            return wording.blocks(block.get());
+        }
+        if (never.isPresent()) {
+            return doubtOfStableRuns.isPresent()
+                    ? wording.never(never.get(), doubtOfStableRuns.get())
+                    : wording.tooWeak(never.get(), stable, needsLuck);
+        }
+        if (trial instanceof Trial.Refuted refuted) {
+            return wording.undecided(times + (times == 1 ? " time is" : " times are") + " too few for n=" + refuted.n()
+                    + ", and the search of small groups shows no reason");
+        }
+        if (times().isEmpty()) {
+            return wording.undecided(
+                    doubtOfRepetitions.orElse("more than " + GoodPhases.mostTimes() + " times are needed"));
+        }
+        // where the prefixes that need the most were cut short, longer ones may need ever more
+        if (!repeated.isWhole(neededAmong) && !(trial instanceof Trial.Proved)) {
+            return wording.undecided(
+                    times == 1
+                            ? skipped.orElse("the budget ran out")
+                            : "at least " + times + " times are needed for n=" + neededAmong
+                                    + ", where the budget ran out");
+        }
+        return wording.enough(times, neededAmong, falseClaims(), repeated, trial);
+    }
+}

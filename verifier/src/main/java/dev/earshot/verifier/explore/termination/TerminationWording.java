@@ -1,0 +1,185 @@
+package dev.earshot.verifier.explore.termination;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis.Answer;
+import dev.earshot.verifier.explore.search.StableRuns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/** Puts each answer on a termination into words, with its evidence and the next step. */
+public final class TerminationWording {
+    /** The next step where there is no answer. */
+    public static final String BY_HAND = "look at the good rounds at the end of the refuting run; strengthen them with"
+            + " when(…), repeat them with times(…), or fix the algorithm";
+
+    private final GoodPhases<?> phases;
+
+    TerminationWording(GoodPhases<?> phases) {
+        this.phases = phases;
+    }
+
+    /** @param tooFewAmong the size of a group in which one time less is too few */
+    TerminationDiagnosis enough(
+            int times, int tooFewAmong, List<String> falseClaims, SearchedGroups searched, Trial trial) {
+        boolean areTooFew = times > phases.timesStated();
+        List<String> evidence = new ArrayList<>();
+        if (times > 1) {
+            evidence.add((times == 2 ? "once is" : (times - 1) + " times are") + " too few for n=" + tooFewAmong);
+        }
+        String often = times == 1 ? "once suffices " : times + " times suffice ";
+        evidence.add(
+                trial instanceof Trial.Proved proved
+                        ? "it is proved that " + often + proved.reach()
+                        : often
+                                + searched.text()
+                                + (trial instanceof Trial.Open ? "; that is not proved for all n" : ""));
+        List<String> edits = new ArrayList<>();
+        if (areTooFew) {
+            edits.add(
+                    phases.timesStated() == 1
+                            ? "append .times(" + times + ") to the termination at " + goalPlace()
+                            : "change times(" + phases.timesStated() + ") to times(" + times + ")");
+        }
+        if (!falseClaims.isEmpty()) {
+            String names = falseClaims.stream().map(it -> '"' + it + '"').collect(Collectors.joining(", "));
+            evidence.add(names + " can be false on the way");
+            edits.add("replace the claim" + (falseClaims.size() == 1 ? " " : "s ") + names + " by a bare then()");
+        }
+        return new TerminationDiagnosis(
+                phases.name(),
+                areTooFew ? Answer.TOO_FEW : Answer.ENOUGH,
+                (trial instanceof Trial.Proved ? "" : "for " + searched.wholeSizes() + ", ")
+                        + (areTooFew
+                                ? "the good rounds suffice if they come " + times + " times"
+                                : "the good rounds reach their goal as they are"),
+                evidence,
+                Optional.of(String.join(", and ", edits)).filter(any -> !edits.isEmpty()),
+                OptionalInt.of(times),
+                trial instanceof Trial.Proved,
+                Optional.empty(),
+                PidSet.empty());
+    }
+
+    private String goalPlace() {
+        return ProtocolException.place(
+                phases.links().get(phases.links().size() - 1).where());
+    }
+
+    TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck) {
+        String ofStable = "once the live processes hear each other and coordinate in turn, they reach the goal "
+                + (needsLuck ? "with probability 1, " : "") + stable.text();
+        return needsLuck
+                ? withLasso(
+                        Answer.NEEDS_LUCK,
+                        "no number of good rounds suffices, since coins can fall badly every time",
+                        List.of(ofGoodRounds(lasso), ofStable),
+                        "claim a goal that does not depend on coins, or state with from(…) the lucky states from which the"
+                                + " good rounds suffice",
+                        lasso,
+                        PidSet.empty())
+                : withLasso(
+                        Answer.TOO_WEAK,
+                        "the good rounds never suffice, but a stable network does",
+                        List.of(ofGoodRounds(lasso), ofStable),
+                        "the conditions are too weak; add a when(…) that rules out a loss in the loop",
+                        lasso,
+                        PidSet.empty());
+    }
+
+    /** @param why nothing is known of a stable network */
+    TerminationDiagnosis never(Trace lasso, String why) {
+        return withLasso(
+                Answer.UNDECIDED,
+                "the good rounds never suffice; it is not known whether a stable network does",
+                List.of(ofGoodRounds(lasso), why),
+                "add a when(…) that rules out a loss in the loop; if there is none, fix the algorithm",
+                lasso,
+                PidSet.empty());
+    }
+
+    private static String ofGoodRounds(Trace lasso) {
+        return "for n=" + lasso.schedule().n() + ", the good " + loop(lasso) + " can repeat for ever without the goal";
+    }
+
+    TerminationDiagnosis blocks(StableRuns.Block block) {
+        Trace lasso = block.lasso();
+        PidSet crashed = block.crashed();
+        List<String> evidence = new ArrayList<>();
+        evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso)
+                + " can repeat for ever without the goal, although "
+                + (crashed.isEmpty() ? "all" : "the live") + " processes hear each other"
+                + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
+        if (!crashed.isEmpty()) {
+            evidence.add("the good rounds can be met although nobody hears " + names(crashed)
+                    + (block.needsCrash() ? "; without a crash, a stable network suffices in this group" : ""));
+        }
+        if (lasso.protocol().filter(it -> mayBeTold(it, lasso, crashed)).isPresent()) {
+            evidence.add(
+                    "a live process has a result, which a running group would tell the others; the rounds alone do not");
+        }
+        return withLasso(
+                Answer.BLOCKS,
+                "the algorithm blocks"
+                        + (crashed.isEmpty()
+                                ? ""
+                                : " after " + names(crashed) + (crashed.size() == 1 ? " has" : " have") + " crashed"),
+                evidence,
+                crashed.isEmpty()
+                        ? "fix the algorithm; no condition on the network helps"
+                        : "fix the algorithm; if it need not survive so many crashes, the conditions are too weak, and must"
+                                + " ask for more processes",
+                lasso,
+                crashed);
+    }
+
+    private static boolean mayBeTold(Protocol<?> protocol, Trace lasso, PidSet crashed) {
+        Lockstep<?> run = lasso.schedule().execute(protocol);
+        for (Pid p : PidSet.all(run.n())) {
+            if (!crashed.contains(p) && run.output(p).isPresent()) {
+                return protocol.telling().isOn();
+            }
+        }
+        return false;
+    }
+
+    TerminationDiagnosis undecided(String why) {
+        return TerminationDiagnosis.undecided(phases.name(), why, BY_HAND);
+    }
+
+    private TerminationDiagnosis withLasso(
+            Answer answer, String headline, List<String> evidence, String next, Trace lasso, PidSet crashed) {
+        return new TerminationDiagnosis(
+                phases.name(),
+                answer,
+                headline,
+                evidence,
+                Optional.of(next),
+                OptionalInt.empty(),
+                false,
+                Optional.of(lasso),
+                crashed);
+    }
+
+    private static String loop(Trace lasso) {
+        int first = lasso.loop().orElseThrow() + 1;
+        int last = lasso.schedule().rounds().size();
+        return first == last ? "round " + first : "rounds " + first + " to " + last;
+    }
+
+    private static String names(PidSet processes) {
+        StringJoiner names = new StringJoiner(" and ");
+        processes.forEach(p -> names.add(p.toString()));
+        return names.toString();
+    }
+}

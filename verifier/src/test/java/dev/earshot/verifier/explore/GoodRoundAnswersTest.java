@@ -1,0 +1,152 @@
+package dev.earshot.verifier.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis.Answer;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.termination.TerminationFindings;
+import dev.earshot.verifier.explore.termination.Trial;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What must not be taken for a run that blocks, and what must not be taken for enough good rounds. */
+@Tag("medium")
+class GoodRoundAnswersTest {
+    private static final String BROADCAST = "out.broadcast(x);";
+    private static final String WHEN_COMPLETE = ends("when(PerRound.complete())");
+    private static final String WHEN_NOT_EMPTY = ends("when(PerRound.nonEmpty())");
+
+    private static Map<String, Protocol<?>> protocols;
+
+    private static String ends(String rounds) {
+        return "spec.termination(\"ends\")." + rounds + ".then(\"done\", Consensus.allDecided());";
+    }
+
+    private static Sketch sketch(String name, String update, String claims) {
+        return new Sketch(name, "int x; int t;", "x = input;", BROADCAST, update, claims);
+    }
+
+    @BeforeAll
+    static void compile(@TempDir Path folder) throws Exception {
+        String leads = "if (in.has(coord())) decide(0);";
+        protocols = Sketch.compiled(
+                List.of(
+                        sketch("coins", "if (in.countOf(x) == n()) decide(x); else x = coin() ? 1 : 0;", WHEN_COMPLETE),
+                        sketch("ballots", "if (in.isEmpty()) t++; else if (t > 0) t--; else decide(0);", WHEN_COMPLETE),
+                        sketch("endless", "t++; if (t == 1000) decide(0);", WHEN_COMPLETE),
+                        sketch(
+                                "timestamps",
+                                "if (in.isEmpty()) t = -1; else if (t >= 0) { t = phase(); decide(0); }",
+                                WHEN_COMPLETE),
+                        sketch("turns", "if (id() == coord() && !in.isEmpty()) decide(0);", WHEN_COMPLETE),
+                        sketch("listener", "if (in.has(id())) decide(0);", WHEN_NOT_EMPTY),
+                        sketch(
+                                "fixed",
+                                "if (in.has(rotating(0))) t = 1; if (t == 1 && in.has(id())) decide(0);",
+                                ends("when(PerRound.coordinatorHeardByAll(p -> p.rotating(0)))")),
+                        sketch("waits for all", "if (in.isComplete()) decide(0);", WHEN_NOT_EMPTY),
+                        sketch(
+                                "from",
+                                "if (x == 0 && t++ == 1) { decide(0); x = 2; }",
+                                ends("from(\"zero\", g -> g.forAll(p -> p.x == 0))")),
+                        sketch(
+                                "flickers",
+                                "t = 1 - t;",
+                                "spec.termination(\"ends\").then(\"odd\", g -> g.forAll(p -> p.t == 1));"),
+                        sketch(
+                                "too strong",
+                                leads,
+                                ends("then(\"early\", Consensus.allDecided()).when(PerRound.complete())"))),
+                folder);
+    }
+
+    private static TerminationDiagnosis answer(String name) {
+        Protocol<?> protocol = protocols.get(name);
+        TerminationFindings findings =
+                new TerminationFindings(protocol.spec().terminations().get(0));
+        findings.search(
+                protocol, Sketch.among(2).withBudget(new ExplorationOptions.Budget(5_000, 1L << 28, Optional.empty())));
+        return findings.diagnosis(new Trial.None());
+    }
+
+    @Test
+    void coins_that_can_fall_badly_do_not_block() {
+        assertThat(answer("coins").answer()).isEqualTo(Answer.NEEDS_LUCK);
+    }
+
+    @Test
+    void a_backlog_that_grows_without_a_bound_is_no_lasso() {
+        TerminationDiagnosis answer = answer("ballots");
+
+        assertThat(answer.lasso()).isEmpty();
+        assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
+    }
+
+    @Test
+    void nor_is_a_counter_that_ends_late() {
+        assertThat(answer("endless").evidence())
+                .singleElement()
+                .asString()
+                .startsWith("for n=2, a run misses the goal for 200 phases, but no state comes back");
+    }
+
+    @Test
+    void a_lasso_is_found_although_timestamps_grow_in_its_loop() {
+        TerminationDiagnosis answer = answer("timestamps");
+
+        assertThat(answer.answer()).isEqualTo(Answer.BLOCKS);
+        assertThat(answer.crashed()).isEqualTo(PidSet.empty());
+    }
+
+    @Test
+    void what_needs_each_coordinator_once_does_not_block() {
+        assertThat(answer("turns").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void a_crashed_process_is_not_blamed_for_missing_the_goal() {
+        assertThat(answer("listener").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void a_crash_that_the_good_rounds_rule_out_does_not_block() {
+        assertThat(answer("fixed").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void one_that_they_tolerate_does_and_is_named() {
+        TerminationDiagnosis answer = answer("waits for all");
+
+        assertThat(answer.headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+        assertThat(answer.evidence())
+                .contains("the good rounds can be met although nobody hears p1; without a crash, a stable network"
+                        + " suffices in this group");
+    }
+
+    @Test
+    void the_good_rounds_begin_only_where_the_claim_says() {
+        assertThat(answer("from").times()).hasValue(2);
+    }
+
+    @Test
+    void a_goal_that_comes_and_goes_has_no_number() {
+        assertThat(answer("flickers").answer()).isEqualTo(Answer.UNDECIDED);
+    }
+
+    @Test
+    void a_false_claim_on_the_way_is_told_from_a_missed_goal() {
+        TerminationDiagnosis answer = answer("too strong");
+
+        assertThat(answer.answer()).isEqualTo(Answer.ENOUGH);
+        assertThat(answer.next()).hasValue("replace the claim \"early\" by a bare then()");
+    }
+}
