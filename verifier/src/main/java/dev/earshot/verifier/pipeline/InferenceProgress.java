@@ -79,8 +79,15 @@ final class InferenceProgress implements InvariantSearchListener {
     public void at(int done, int total, String task) {
         stated.progress.at(done, total, task);
         if (spentSoFar.getAsLong() > effort / (lemmasGivenUp < SEVERAL ? SHARE_OF_LONG : SHARE_OF_TROUBLED)) {
+            suspectGoodRound();
             suspected.accept(Suspicion.LONG_INFERENCE);
             pursued.filter(any -> !hasGivenUp).ifPresent(goal -> resists.accept(goal, proved));
+        }
+    }
+
+    private void suspectGoodRound() {
+        if (pursued.filter(goal -> goal.link().isPresent()).isPresent()) {
+            suspected.accept(Suspicion.OPEN_GOOD_ROUND);
         }
     }
 
@@ -105,6 +112,7 @@ final class InferenceProgress implements InvariantSearchListener {
     @Override
     public void givesUp(InvariantSearch.FirstOpenGoal goal, InvariantSearch.StopReason reason) {
         hasGivenUp = true;
+        suspectGoodRound();
         if (!stated.scheduler.isCancelled()) {
             failed.accept(goal, reason);
         }

@@ -56,6 +56,12 @@ final class OpenClaims {
                 .min();
     }
 
+    /** Whether an obligation of the claim has a counterexample, or no proof. */
+    boolean hasFailed(String claim) {
+        return Stream.concat(refuted.keySet().stream(), failed.keySet().stream())
+                .anyMatch(each -> each.claim().equals(claim));
+    }
+
     /** The fewest processes in a run against the claim; empty if the proofs exclude one. */
     OptionalInt fewestAgainst(GuidedClaim claim) {
         return GroupSizeLowerBound.of(claim, failed);

@@ -23,6 +23,8 @@ public enum RunSearch {
     SIX_PHASES,
     /** Two phases with a further block, for liars or for coordinators that take turns. */
     FOUR_BLOCKS,
+    /** Explores the good rounds of a termination after prefixes of any length, in each small group. */
+    LATE_STALLS,
     /** Bounded model checking, which can express every claim. */
     BOUNDED,
     /** The same for an operation that throws. */

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 final class RunSearchEngines<P extends RoundProcess<?, ?>> {
     final RunSearchFindings findings;
     final RunSearchEngine explicit;
+    final RunSearchEngine lateStalls;
     final BoundedModelChecking<P> bounded;
     final RunSearchEngine sampling;
     final RunSearchEngine outages;
@@ -43,6 +44,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
         this.sampling = new RandomSamplingEngine(protocol, findings, cancelled);
         this.outages = new OutageEngine(protocol, cancelled);
+        this.lateStalls = new LateStallEngine<>(instances, cancelled);
     }
 
     RunSearchEngine blocks(int count, Restriction restriction) {

@@ -10,6 +10,7 @@ import dev.earshot.verifier.counterexample.runs.RunSearchFindings.Quality;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Bounds;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Budget;
 import dev.earshot.verifier.counterexample.runs.RunSearchQuery.Goal;
+import dev.earshot.verifier.explore.termination.SmallGroups;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.obligation.Obligations;
@@ -77,6 +78,7 @@ final class RunSearchQueries {
             case SIX_PHASES -> amongFew(search, claims.goals(), fewest, 6, limits.share(2));
             case FOUR_BLOCKS ->
                 amongBlocks(search, withDefinedness(wanted()), 4, Restriction.NONE, limits.share(lastShare()));
+            case LATE_STALLS -> system.terminations().forEach(chain -> stallLate(chain.name()));
             case BOUNDED -> solveOpenClaims();
             case THROWING_CODE ->
                 claims.fewestThatThrow()
@@ -100,7 +102,7 @@ final class RunSearchQueries {
             case STALLED_TERMINATIONS -> !isRefuted;
             case THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE, OUTAGES -> seeksFault;
             case BESIDE_COORDINATOR -> seeksFault && hasCoordinators();
-            case SIX_PHASES, FOUR_BLOCKS -> seeksFault && !isRefuted;
+            case SIX_PHASES, FOUR_BLOCKS, LATE_STALLS -> seeksFault && !isRefuted;
             case BRIEF_SAMPLE -> examinesAll && limits.affordsSampling();
             case DEEP_EXPLORATION ->
                 isRefuted || coverage(RunSearch.FOUR_PHASES).stream().allMatch(Coverage.INEXPRESSIBLE::equals);
@@ -149,6 +151,17 @@ final class RunSearchQueries {
                     engines.explicit,
                     new RunSearchQuery(Goal.STALL, Set.of(termination), groups, states));
         });
+    }
+
+    private void stallLate(String termination) {
+        if (claims.hasFailed(termination)) {
+            Bounds groups = new Bounds(limits.least(), SmallGroups.LARGEST, 0, Integer.MAX_VALUE);
+            Budget states = Budget.of(limits.options().states());
+            ask(
+                    RunSearch.LATE_STALLS,
+                    engines.lateStalls,
+                    new RunSearchQuery(Goal.STALL, Set.of(termination), groups, states));
+        }
     }
 
     private void amongBlocks(RunSearch search, Set<String> names, int blocks, Restriction restriction, Budget budget) {

@@ -37,7 +37,9 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         /** A lemma is false only in a large group, which points to a wrong threshold. */
         FALSE_LEMMA,
         /** The search takes long, as it does where only a long run breaks a claim. */
-        LONG_INFERENCE
+        LONG_INFERENCE,
+        /** No lemmas are found for a good round, as where only a long prefix keeps it from its goal. */
+        OPEN_GOOD_ROUND
     }
 
     private final RunSearchFindings findings;
@@ -149,6 +151,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         switch (suspicion) {
             case FALSE_LEMMA -> queries.make(RunSearch.FOUR_BLOCKS);
             case LONG_INFERENCE -> searchThrough(RunSearch.SIX_PHASES);
+            case OPEN_GOOD_ROUND -> queries.make(RunSearch.LATE_STALLS);
         }
         return findings.isRefuted();
     }
