@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.transition.RoundSystem;
 import java.time.Duration;
@@ -48,7 +49,8 @@ public final class ClaimAccounting {
                 new Verdict.Refuted(run, List.of()),
                 "",
                 List.of())));
-        return ReportDetails.of(protocol, asked, Optional.empty(), List.of()).attachTo(refuted);
+        return ReportDetails.of(protocol, asked, Optional.empty(), List.of(), List.of())
+                .attachTo(refuted);
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
@@ -57,7 +59,8 @@ public final class ClaimAccounting {
             Set<String> asked,
             List<ClaimReport> verdicts,
             Optional<InferenceSummary> inferred,
-            List<LivenessRequirements> liveness) {
+            List<LivenessRequirements> liveness,
+            List<TerminationDiagnosis> terminations) {
         ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
         account.select(asked);
         verdicts.forEach(claim -> record(account, claim));
@@ -72,7 +75,8 @@ public final class ClaimAccounting {
                     "",
                     List.of()));
         }
-        return ReportDetails.of(protocol, asked, inferred, liveness).attachTo(all);
+        return ReportDetails.of(protocol, asked, inferred, liveness, terminations)
+                .attachTo(all);
     }
 
     /** Whether this name asks that no operation fails. */
@@ -195,6 +199,11 @@ public final class ClaimAccounting {
     /** What the proved termination claims need of a real network, in the order stated. */
     public static List<LivenessRequirements> liveness(Report report) {
         return ReportDetails.of(report).map(ReportDetails::liveness).orElse(List.of());
+    }
+
+    /** Whether more good rounds would help the refuted terminations, in the order stated; empty unless that was asked. */
+    public static List<TerminationDiagnosis> terminations(Report report) {
+        return ReportDetails.of(report).map(ReportDetails::terminations).orElse(List.of());
     }
 
     /** The report as a verification gives it that takes everything from the cache. */

@@ -164,6 +164,14 @@ public interface Progress {
     default void admitted(List<Report.ClaimReport> claims) {}
 
     /**
+     * The search begins whether more good rounds would help the refuted termination of this name.
+     *
+     * @hidden
+     */
+    @Internal
+    default void diagnosing(String termination) {}
+
+    /**
      * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.
      *
      * @hidden

@@ -6,6 +6,7 @@ import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +35,14 @@ record ReportDetails(
         Set<String> ofComputedResults,
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
-        List<LivenessRequirements> liveness) {
+        List<LivenessRequirements> liveness,
+        List<TerminationDiagnosis> terminations) {
     static ReportDetails of(
             Protocol<?> protocol,
             Set<String> asked,
             Optional<InferenceSummary> inferred,
-            List<LivenessRequirements> liveness) {
+            List<LivenessRequirements> liveness,
+            List<TerminationDiagnosis> terminations) {
         List<ClaimStatusTable.Entry> stated =
                 ClaimStatusTable.of(protocol.spec()).entries();
         Map<String, String> rounds =
@@ -58,7 +61,8 @@ record ReportDetails(
                         .orElse(List.of())),
                 nothingClaimed,
                 inferred,
-                List.copyOf(liveness));
+                List.copyOf(liveness),
+                List.copyOf(terminations));
     }
 
     /** Empty for a report that a program has put together. */

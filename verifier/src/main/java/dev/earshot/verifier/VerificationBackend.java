@@ -28,6 +28,7 @@ public interface VerificationBackend {
     /**
      * What a verifier was made with.
      *
+     * @param diagnoses whether it finds out of a refuted termination whether more good rounds would help
      * @hidden
      */
     record Setup(
@@ -37,7 +38,25 @@ public interface VerificationBackend {
             ProofStore store,
             Optional<SecondSolver> second,
             InferenceMode inference,
-            Optional<LemmaDirectory> lemmas) {}
+            Optional<LemmaDirectory> lemmas,
+            boolean diagnoses) {
+        /** One that does not diagnose. */
+        public Setup(
+                Options options,
+                Progress progress,
+                Reader reader,
+                ProofStore store,
+                Optional<SecondSolver> second,
+                InferenceMode inference,
+                Optional<LemmaDirectory> lemmas) {
+            this(options, progress, reader, store, second, inference, lemmas, false);
+        }
+
+        /** The setup for a verification within this one, of which the user sees only what it leads to. */
+        public Setup silent() {
+            return new Setup(options, Progress.none(), reader, store, second, inference, lemmas);
+        }
+    }
 
     /**
      * What becomes of invariants that the specification lacks.

@@ -104,7 +104,27 @@ public final class Verifier {
                 setup.store(),
                 setup.second(),
                 mode,
-                setup.lemmas()));
+                setup.lemmas(),
+                setup.diagnoses()));
+    }
+
+    /**
+     * A new verifier with the settings of this one that says of a refuted termination whether more good rounds would help.
+     * That can take as long as the verification, so it is for reports that a person reads.
+     *
+     * @hidden
+     */
+    @Internal
+    public Verifier diagnosing() {
+        return new Verifier(new VerificationBackend.Setup(
+                setup.options(),
+                setup.progress(),
+                setup.reader(),
+                setup.store(),
+                setup.second(),
+                setup.inference(),
+                setup.lemmas(),
+                true));
     }
 
     /**
@@ -128,7 +148,8 @@ public final class Verifier {
                 setup.store(),
                 setup.second(),
                 VerificationBackend.InferenceMode.PROVE,
-                Optional.of(new LemmaDirectory(folder, saves))));
+                Optional.of(new LemmaDirectory(folder, saves)),
+                setup.diagnoses()));
     }
 
     /**

@@ -46,13 +46,15 @@ class ReportTest {
         List<ClaimReport> told =
                 List.of(new ClaimReport("told", "property", HERE, PROVED, "", List.of(obligation(PROVED))));
 
-        Report whole = report(List.of(), ClaimAccounting.claims(protocol, Set.of(), told, Optional.empty(), List.of()));
+        Report whole = report(
+                List.of(), ClaimAccounting.claims(protocol, Set.of(), told, Optional.empty(), List.of(), List.of()));
 
         assertThat(whole.claims()).extracting(ClaimReport::name).containsExactly("told", "forgotten");
         assertThat(whole.exitCode()).isEqualTo(2);
         assertThat(report(
                                 List.of(),
-                                ClaimAccounting.claims(protocol, Set.of("told"), told, Optional.empty(), List.of()))
+                                ClaimAccounting.claims(
+                                        protocol, Set.of("told"), told, Optional.empty(), List.of(), List.of()))
                         .exitCode())
                 .isZero();
     }

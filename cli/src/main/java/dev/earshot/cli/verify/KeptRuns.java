@@ -4,6 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
@@ -29,13 +30,17 @@ final class KeptRuns {
      */
     void keep(Protocol<?> protocol, Report report) {
         report.claims().forEach(claim -> keep(protocol, claim));
+        ClaimAccounting.terminations(report)
+                .forEach(it -> it.lasso().ifPresent(lasso -> keep(protocol, it.claim() + " for ever", lasso)));
     }
 
     /** The same for one claim. */
     void keep(Protocol<?> protocol, ClaimReport claim) {
-        broken(claim.verdict())
-                .ifPresent(trace -> commands.computeIfAbsent(
-                        trace, any -> files.keep(protocol, claim.name(), trace).replay()));
+        broken(claim.verdict()).ifPresent(trace -> keep(protocol, claim.name(), trace));
+    }
+
+    private void keep(Protocol<?> protocol, String name, Trace trace) {
+        commands.computeIfAbsent(trace, any -> files.keep(protocol, name, trace).replay());
     }
 
     private static Optional<Trace> broken(Verdict verdict) {

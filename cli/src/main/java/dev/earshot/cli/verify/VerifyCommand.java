@@ -475,7 +475,8 @@ public final class VerifyCommand implements Command {
             Verifier verifier = alone
                     ? stated.assumingOthers()
                     : stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
-                            .inferring(!noInfer);
+                            .inferring(!noInfer)
+                            .diagnosing();
             var unused = outdated.thenRun(verifier::cancel);
             Report report = told.during(
                     () -> {

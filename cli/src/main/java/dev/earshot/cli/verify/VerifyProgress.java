@@ -199,6 +199,11 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
+    public void diagnosing(String termination) {
+        stage = "finding out whether more good rounds would help \"" + termination + '"';
+    }
+
+    @Override
     public void admitted(List<ClaimReport> claims) {
         List<String> names = claims.stream()
                 .filter(claim -> claim.verdict() instanceof Verdict.Proved)
@@ -250,7 +255,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         stage = "inferring invariants";
         progress.log("so far   " + protocol.name()
                 + (isRefuted.get()
-                        ? ": going on without the false invariants"
+                        ? ": going on without the refuted claims"
                         : ": no counterexample yet, among short runs")
                 + "; inferring invariants (--no-infer skips this)");
     }

@@ -48,7 +48,8 @@ public final class Earshot {
         Path lemmas = Path.of(System.getProperty("earshot.lemmas", LemmaDirectory.USUAL));
         return new Verifier(Options.usual(), Progress.none(), Reader.create(), store)
                 .withLemmas(lemmas, Boolean.getBoolean("earshot.saveLemmas"))
-                .inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+                .inferring(!Boolean.getBoolean("earshot.noInfer"))
+                .diagnosing()::verify;
     }
 
     private static Report announced(Report report) {

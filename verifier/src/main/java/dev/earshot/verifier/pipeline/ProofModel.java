@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param closingRules the {@code enough} of each round that has one
  * @param composition the system with all its claims, and what is proved of its parts if it is a sequence
  * @param selected the system with the claims that were asked for
- * @param falseInvariants the verdicts on those of its invariants that are {@linkplain FalseInvariants left out}
+ * @param leftOut the verdicts on those of its claims that are refuted and {@linkplain LeftOutClaims left out}
  * @param system what is to be proved: the other claims, and auxiliary invariants
  * @param <P> the processes
  */
@@ -33,7 +33,7 @@ record ProofModel<P extends RoundProcess<?, ?>>(
         List<ClosingRule> closingRules,
         ComposedSystem composition,
         RoundSystem selected,
-        List<ClaimReport> falseInvariants,
+        List<ClaimReport> leftOut,
         RoundSystem system) {
     /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
     private record Chosen(List<String> invariants) {}
@@ -64,16 +64,18 @@ record ProofModel<P extends RoundProcess<?, ?>>(
                 system);
     }
 
-    /** The model without these invariants too. The auxiliary ones are chosen again, since they may have rested on them. */
+    /** The model without these claims too. The auxiliary invariants are chosen again, since they may have rested on them. */
     ProofModel<P> without(List<ClaimReport> refuted) {
         List<ClaimReport> all =
-                Stream.concat(falseInvariants.stream(), refuted.stream()).toList();
+                Stream.concat(leftOut.stream(), refuted.stream()).toList();
         List<String> names = all.stream().map(ClaimReport::name).toList();
         RoundSystem rest = selected.claiming(
                 selected.claims().stream()
                         .filter(claim -> !names.contains(claim.name()))
                         .toList(),
-                selected.terminations());
+                selected.terminations().stream()
+                        .filter(chain -> !names.contains(chain.name()))
+                        .toList());
         return new ProofModel<>(
                 subject, closingRules, composition, selected, all, withAuxiliaryInvariants(subject, rest));
     }
@@ -89,6 +91,11 @@ record ProofModel<P extends RoundProcess<?, ?>>(
                 .orElse(() -> new Chosen(
                         guessed.chosen(subject.scheduler().prover(proving, Attempt.Stage.AUXILIARY_INVARIANTS))));
         return guessed.with(chosen.invariants());
+    }
+
+    /** Whether invariants or lemmas are among the claims that are left out. */
+    boolean lacksInvariants() {
+        return leftOut.stream().anyMatch(claim -> !claim.kind().equals("termination"));
     }
 
     /** Generates the obligations of the system. */

@@ -34,7 +34,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /**
      * What the steps end with.
      *
-     * @param stages those of the last model, which has no false invariant to leave out
+     * @param stages those of the last model, which has no refuted claim to leave out
      */
     record Result<P extends RoundProcess<?, ?>>(ProofModel<P> model, ProofStages<P> stages, ProofAttempt<P> attempt) {}
 
@@ -52,7 +52,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private final FirstOpenStep openStep;
     private final ObligationProver prover;
 
-    /** The false invariants without which the rest was tried. */
+    /** The refuted claims without which the rest was tried. */
     private final Set<String> triedWithout = new HashSet<>();
 
     /** Generates the obligations, and reads the lemma file. */
@@ -74,7 +74,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         this.prover = context.proofs(context.prover);
     }
 
-    /** Takes the steps until one settles all claims. If one refutes only invariants, they begin again without those. */
+    /** Takes the steps until one settles all claims. If one refutes only invariants or terminations, they begin again without those. */
     Result<P> run() {
         // 1. A glance for a run: most mistakes show among three processes.
         FirstExploration<P> exploration = FirstExploration.ofSmallestGroups(context, refutation);
@@ -87,13 +87,13 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             refutation.show(Map.of());
             return new Result<>(model, this, proved.get());
         }
-        Optional<Result<P>> rest = runWithoutFalseInvariants(exploration.broken());
+        Optional<Result<P>> rest = runWithoutRefuted(exploration.broken());
         if (rest.isPresent()) {
             return rest.get();
         }
 
         // 3. A small counterexample to induction.
-        if (!exploration.hasRefuted() && model.falseInvariants().isEmpty() && !context.options.quick()) {
+        if (!exploration.hasRefuted() && !model.lacksInvariants() && !context.options.quick()) {
             openStep.showOfStatedInvariants(prover, mayInfer());
         }
 
@@ -101,7 +101,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         boolean expectsInference = searchCheapRuns(exploration);
         RunSearches<P> runs = exploration.await();
         endAtClaimError(runs::claimError);
-        rest = runWithoutFalseInvariants(runs.broken());
+        rest = runWithoutRefuted(runs.broken());
         if (rest.isPresent()) {
             return rest.get();
         }
@@ -121,7 +121,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         if (!attempt.isSettled()) {
             endAtClaimError(runs::claimError);
         }
-        rest = runWithoutFalseInvariants(runs.broken());
+        rest = runWithoutRefuted(runs.broken());
         if (rest.isPresent()) {
             return rest.get();
         }
@@ -153,7 +153,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
     /** A false invariant that was left out is a refutation, which the error would lose. */
     private void endAtClaimError(Supplier<Optional<ProtocolException>> error) {
-        if (context.progress.endsAtClaimError() && model.falseInvariants().isEmpty()) {
+        if (context.progress.endsAtClaimError() && !model.lacksInvariants()) {
             error.get().ifPresent(it -> {
                 throw it;
             });
@@ -165,18 +165,19 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Begins again without the invariants that these runs break, if they break nothing else. Where no inference replaces
-     * those invariants, the rest must have short proofs: a counterexample to induction would only show what was left out.
+     * Begins again without the invariants and terminations that these runs break, if they break nothing else. Where no
+     * inference replaces such invariants, the rest must have short proofs: a counterexample to induction would only show what was left out.
      */
-    private Optional<Result<P>> runWithoutFalseInvariants(Map<String, Trace> broken) {
+    private Optional<Result<P>> runWithoutRefuted(Map<String, Trace> broken) {
         prover.noteOverruled(broken.keySet());
-        List<ClaimReport> refuted = FalseInvariants.among(broken, context);
+        List<ClaimReport> refuted = LeftOutClaims.among(broken, context);
         if (refuted.isEmpty() || !triedWithout.addAll(broken.keySet())) {
             return Optional.empty();
         }
+        refutation.showIfOfGoal(broken);
         refutation.postpone(broken);
         return Optional.of(new ProofStages<>(model.without(refuted), checks, Optional.of(refutation)))
-                .filter(rest -> infers() || rest.prover.hasShortProofs())
+                .filter(rest -> infers() || !rest.model.lacksInvariants() || rest.prover.hasShortProofs())
                 .map(ProofStages::run);
     }
 
@@ -246,11 +247,15 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         checks.startOnObligations(context);
         RunSearches<P> runs = exploration.await();
         if (runs.broken().isEmpty()) {
-            runs.afterCounterexamples(prover.refuted(this::isOfTermination));
+            runs.afterCounterexamples(prover.refuted(obligation -> isTermination(obligation.claim())));
         }
         // a run makes most counterexamples to induction needless, and costs less than finding them all
         runs.searchThrough(RunSearch.BESIDE_COORDINATOR);
         refutation.show(runs.broken());
+        if (runs.broken().keySet().stream().allMatch(this::isTermination)
+                && !LeftOutClaims.among(runs.broken(), context).isEmpty()) {
+            return false;
+        }
         runs.afterCounterexamples(prover.refuted(runs.broken().keySet()));
         if (mayInfer()
                 && runs.broken().isEmpty()
@@ -279,9 +284,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         return attempt;
     }
 
-    private boolean isOfTermination(ProofObligation obligation) {
+    private boolean isTermination(String claim) {
         return context.system.terminations().stream()
-                .anyMatch(chain -> chain.name().equals(obligation.claim()));
+                .anyMatch(chain -> chain.name().equals(claim));
     }
 
     /** Searches the invariants that the specification lacks, and decides all obligations again with them. */
@@ -331,7 +336,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     private void searchLongRuns(ProofAttempt<P> attempt) {
         RunSearches<P> runs = attempt.runs();
         if (attempt.isSettled()
-                || (infers() && !FalseInvariants.among(runs.broken(), context).isEmpty())) {
+                || (infers() && !LeftOutClaims.among(runs.broken(), context).isEmpty())) {
             return;
         }
         if (runs.isUndecided() && !context.scheduler.isCancelled()) {

@@ -18,6 +18,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import dev.earshot.verifier.counterexample.runs.RefusedCodeSearch;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
 import dev.earshot.verifier.pipeline.ProofGate.FinalVerdicts;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
@@ -110,7 +111,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             ProofAttempt<P> attempt,
             ProvisionalVerdicts provisional,
             CheckResults checks,
-            FinalVerdicts verdicts) {
+            FinalVerdicts verdicts,
+            List<TerminationDiagnosis> terminations) {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
         ReportNotes remarks = provisional.remarks().notes(setup.reader());
@@ -124,8 +126,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .and(provisional.notes())
                 .and(checks.notes(RequiredCheck.Target.PROOFS))
                 .and(closingNotes(model, verdicts.claims(), stopped))
-                .and(attempt.lemmaFile()
-                        .close(proofs, isFinal, !model.falseInvariants().isEmpty()));
+                .and(attempt.lemmaFile().close(proofs, isFinal, !model.leftOut().isEmpty()));
         List<LivenessRequirements> liveness = isPart
                 ? List.of()
                 : new LivenessTasks(proofs.context(), proofs.decisions(), model.closingRules())
@@ -141,7 +142,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                         asked,
                         verdicts.claims(),
                         inferred(proofs, system, provisional.unexamined()),
-                        liveness),
+                        liveness,
+                        terminations),
                 notes.view(),
                 checks.coverage().validation(),
                 checks.coverage().explored(),

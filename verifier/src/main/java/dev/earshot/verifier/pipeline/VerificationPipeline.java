@@ -3,7 +3,6 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.OmittedRounds;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.VerificationBackend;
@@ -11,6 +10,8 @@ import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.independence.TranslationCache;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
@@ -93,6 +94,34 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             return reports.ofRefusedCode(reading);
         }
 
+        Admitted<P> admitted = admitted(reading, rules, output);
+
+        // 7. Add advice and notes, which hold no verdict back.
+        ProofAttempt<P> attempt = admitted.attempt();
+        ProvisionalVerdicts provisional = admitted.provisional();
+        List<String> slips = new ArrayList<>(OmittedRounds.of(protocol.type(), protocol.rounds()));
+        if (attempt.proofs().isAllProved() && !areOthersGiven()) {
+            output.forEach(
+                    it -> MissingDecision.note(attempt.proofs().context(), it).ifPresent(slips::add));
+        }
+        return reports.of(
+                admitted.model(),
+                attempt,
+                provisional.with(provisional.claims(), ReportNotes.of(slips)),
+                admitted.checked(),
+                admitted.verdicts().with(provisional.remarks().advised()),
+                setup.diagnoses() ? diagnosedTerminations(admitted) : List.of());
+    }
+
+    /** The final verdicts, and what has led to them. */
+    private record Admitted<P extends RoundProcess<?, ?>>(
+            ProofModel<P> model,
+            ProofAttempt<P> attempt,
+            ProvisionalVerdicts provisional,
+            CheckResults checked,
+            ProofGate.FinalVerdicts verdicts) {}
+
+    private Admitted<P> admitted(Reading reading, List<ClosingRule> rules, List<OutputReading> output) {
         // 2. Add what the claims rest on, the proofs of a sequence's parts, and auxiliary invariants.
         ReadProtocol<P> subject = new ReadProtocol<>(protocol, reading, setup, results, scheduler);
         ResultPremises premises = resultPremises(subject, output);
@@ -125,28 +154,47 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
 
             // 6. Let PROVED through only if they allow it.
             ProofGate.FinalVerdicts verdicts = ProofGate.admit(
-                    Stream.concat(model.falseInvariants().stream(), provisional.claims().stream())
+                    Stream.concat(model.leftOut().stream(), provisional.claims().stream())
                             .toList(),
                     checked);
             if (!verdicts.areProofsWithheld()) {
                 setup.progress().admitted(verdicts.claims());
             }
-
-            // 7. Add advice and notes, which hold no verdict back.
-            List<String> slips = new ArrayList<>(OmittedRounds.of(protocol.type(), protocol.rounds()));
-            if (attempt.proofs().isAllProved() && !areOthersGiven()) {
-                output.forEach(it ->
-                        MissingDecision.note(attempt.proofs().context(), it).ifPresent(slips::add));
-            }
-            return reports.of(
-                    model,
-                    attempt,
-                    provisional.with(provisional.claims(), ReportNotes.of(slips)),
-                    checked,
-                    verdicts.with(provisional.remarks().advised()));
+            return new Admitted<>(model, attempt, provisional, checked, verdicts);
         } catch (AssertionError error) {
             throw checks.causeOf(error);
         }
+    }
+
+    private List<TerminationDiagnosis> diagnosedTerminations(Admitted<P> admitted) {
+        TerminationDiagnoses<P> diagnoses =
+                new TerminationDiagnoses<>(admitted.attempt().proofs().context(), this::verdictOfEdit);
+        return scheduler
+                .attempts()
+                .during(
+                        Attempt.Stage.ADVICE,
+                        () -> diagnoses.of(admitted.verdicts().claims()));
+    }
+
+    /** Verifies one claim of the protocol with an edited specification, up to the gate. */
+    private Optional<Verdict> verdictOfEdit(Protocol<P> edited, String claim) {
+        VerificationPipeline<P> trial = new VerificationPipeline<>(edited, Set.of(claim), setup.silent(), scheduler);
+        try {
+            return scheduler.attempts().inPart(claim + ", edited", () -> trial.verdictOf(claim));
+        } finally {
+            TranslationCache.withdraw(edited);
+        }
+    }
+
+    private Optional<Verdict> verdictOf(String claim) {
+        List<ClosingRule> rules = new ArrayList<>();
+        List<OutputReading> output = new ArrayList<>();
+        Reading reading = read(rules, output);
+        return reading.system().stream()
+                .flatMap(any -> admitted(reading, rules, output).verdicts().claims().stream())
+                .filter(it -> it.name().equals(claim))
+                .map(Report.ClaimReport::verdict)
+                .findFirst();
     }
 
     private boolean areOthersGiven() {
@@ -175,7 +223,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                                         result.attempt().proofs().context(),
                                         output.stream().findFirst(),
                                         premises.appliedTo(
-                                                ofLockstep, result.model().falseInvariants())));
+                                                ofLockstep, result.model().leftOut())));
     }
 
     private ResultPremises resultPremises(ReadProtocol<P> subject, List<OutputReading> output) {
@@ -202,19 +250,11 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     }
 
     private Report verifyPart(Protocol<?> part) {
-        VerificationBackend.Setup silent = new VerificationBackend.Setup(
-                setup.options(),
-                Progress.none(),
-                setup.reader(),
-                setup.store(),
-                setup.second(),
-                setup.inference(),
-                setup.lemmas());
         return scheduler
                 .attempts()
                 .inPart(
                         part.name(),
-                        new VerificationPipeline<>(part, Set.of(), silent, scheduler, true, certificates)::run);
+                        new VerificationPipeline<>(part, Set.of(), setup.silent(), scheduler, true, certificates)::run);
     }
 
     private ProofsToCheck toCheck(ProofAttempt<P> attempt, ProvisionalVerdicts provisional) {

@@ -42,8 +42,8 @@ public final class ClosingSentence {
         return report.exitCode() == 0 ? ofReached(report).or(() -> ofProved(report)) : Optional.empty();
     }
 
-    /** What a failed report adds if runs break only invariants, and all goals are proved without them. */
-    static Optional<String> besideFalseInvariants(Report report) {
+    /** What a failed report adds if runs break invariants or terminations, and all goals are proved without them. */
+    static Optional<String> besideRefuted(Report report) {
         List<ClaimReport> goals = ClaimList.stated(report).stream()
                 .filter(claim -> ClaimAccounting.isGoal(report, claim))
                 .toList();
@@ -51,14 +51,17 @@ public final class ClosingSentence {
                 .filter(claim -> claim.verdict() instanceof Verdict.Refuted
                         && List.of("invariant", "lemma").contains(claim.kind()))
                 .count();
-        if (refuted == 0
+        boolean missesGoal = report.claims().stream()
+                .anyMatch(claim -> ClaimList.isTermination(claim) && claim.verdict() instanceof Verdict.Refuted);
+        if ((refuted == 0 && !missesGoal)
                 || goals.isEmpty()
                 || !goals.stream().allMatch(claim -> claim.verdict() instanceof Verdict.Proved)) {
             return Optional.empty();
         }
         String exceptions = exceptions(report, goals);
-        return Optional.of("proved without the false " + (refuted == 1 ? "invariant " : "invariants ") + scope(goals)
-                + ": " + safety(report, goals) + (exceptions.isEmpty() ? "" : "; " + exceptions));
+        String without = refuted == 0 ? "" : "without the false " + (refuted == 1 ? "invariant " : "invariants ");
+        return Optional.of("proved " + without + scope(goals) + ": " + safety(report, goals)
+                + (exceptions.isEmpty() ? "" : "; " + exceptions));
     }
 
     private static Optional<String> ofReached(Report report) {

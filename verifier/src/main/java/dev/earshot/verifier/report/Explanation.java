@@ -1,6 +1,5 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.Spec;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -96,8 +95,15 @@ final class Explanation {
     /** All findings of a claim, in a style. */
     static String of(Report report, ClaimReport claim, Replays replays, ReportStyle style) {
         return findings(report, claim, replays).stream()
-                .map(finding -> of(finding, style))
-                .collect(Collectors.joining("\n"));
+                        .map(finding -> of(finding, style))
+                        .collect(Collectors.joining("\n"))
+                + answer(report, claim, replays, style);
+    }
+
+    /** What follows the run against a termination, after a blank line; else nothing. */
+    private static String answer(Report report, ClaimReport claim, Replays replays, ReportStyle style) {
+        String block = TerminationText.of(report, claim, replays, style);
+        return block.isEmpty() ? "" : "\n" + block;
     }
 
     /**
@@ -121,7 +127,7 @@ final class Explanation {
         if (alike > 0) {
             remarks.add("the same goes for " + Columns.count(alike, "more claim"));
         }
-        return of(own(report, claim, replays), remarks, style);
+        return of(own(report, claim, replays), remarks, style) + answer(report, claim, replays, style);
     }
 
     /** The obligations that are not met; first that whose verdict the claim has. */
@@ -238,9 +244,7 @@ final class Explanation {
         }
         remarks.forEach(remark -> indent(text, remark));
         finding.diagnosis().ifPresent(diagnosis -> diagnosis.lines().forEach(line -> indent(text, line)));
-        hint(verdict)
-                .or(() -> style.hasStory() ? hintOnTermination(verdict) : Optional.empty())
-                .ifPresent(hint -> indent(text, "next: " + hint));
+        hint(verdict).ifPresent(hint -> indent(text, "next: " + hint));
         finding.diagnosis().ifPresent(diagnosis -> diagnosis.paste().forEach(code -> indent(text, code.indent(2))));
         if (finding.dependents() > 0) {
             indent(
@@ -297,24 +301,6 @@ final class Explanation {
                 ? step.hint()
                 : verdict instanceof Verdict.Unknown unknown ? unknown.hint() : "";
         return hint.isEmpty() ? Optional.empty() : Optional.of(hint);
-    }
-
-    /** The next step, if the verdict is a run in which good rounds do not lead to their goal. */
-    static Optional<String> hintOnTermination(Verdict verdict) {
-        boolean missesGoal = verdict instanceof Verdict.Refuted refuted
-                && refuted.trace().protocol().stream()
-                        .anyMatch(protocol -> hasGoal(
-                                protocol.spec(),
-                                refuted.trace().violation().orElseThrow().claim()));
-        return missesGoal
-                ? Optional.of("the run ends in good rounds; strengthen them with when, add one with then(), or fix the"
-                        + " algorithm")
-                : Optional.empty();
-    }
-
-    private static <P> boolean hasGoal(Spec<P> spec, String name) {
-        return spec.terminations().stream()
-                .anyMatch(phases -> phases.links().stream().map(phases::nameOf).anyMatch(name::equals));
     }
 
     /** A part that is false, as in {@code false part, for p=p0 and q=p1: x(p) = x(q)}. */

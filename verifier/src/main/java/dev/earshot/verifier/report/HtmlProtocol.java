@@ -7,6 +7,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,14 +160,33 @@ final class HtmlProtocol {
             VerdictKind.trace(finding.verdict())
                     .ifPresent(trace -> Page.run(page, trace, rounds(), finding.claim(), id + "-run"));
             formulas(VerdictKind.parts(finding.verdict()));
-            finding.replay()
-                    .ifPresent(command -> page.open("p", "class", "replay")
-                            .text("Run it again: ")
-                            .element("code", command)
-                            .close()
-                            .line());
+            finding.replay().ifPresent(this::replay);
             page.close().line();
         }
+        TerminationText.diagnosis(report, claim).ifPresent(it -> termination(it, anchor(claim) + "-answer"));
+    }
+
+    private void termination(TerminationDiagnosis diagnosis, String id) {
+        String css = HtmlReport.css(VerdictKind.UNKNOWN);
+        page.open("article", "class", "finding " + css, "id", id).line();
+        page.open("h3").element("span", "Termination", "class", "badge " + css);
+        page.text(" " + diagnosis.claim() + ": " + diagnosis.headline()).close().open("ul");
+        diagnosis.evidence().forEach(line -> page.element("li", line));
+        page.close().line();
+        diagnosis
+                .next()
+                .ifPresent(next -> page.element("p", "Next: " + next + ".").line());
+        diagnosis.lasso().ifPresent(lasso -> Page.run(page, lasso, rounds(), diagnosis.claim(), id + "-run"));
+        diagnosis.lasso().flatMap(replays::command).ifPresent(this::replay);
+        page.close().line();
+    }
+
+    private void replay(String command) {
+        page.open("p", "class", "replay")
+                .text("Run it again: ")
+                .element("code", command)
+                .close()
+                .line();
     }
 
     private void formulas(List<Verdict.FalsePart> parts) {
@@ -185,7 +205,6 @@ final class HtmlProtocol {
     private void advice(Explanation.Finding finding) {
         finding.diagnosis().ifPresent(it -> code(it.lines()));
         Explanation.hint(finding.verdict())
-                .or(() -> Explanation.hintOnTermination(finding.verdict()))
                 .ifPresent(hint -> page.element("p", "Next: " + hint + ".").line());
         finding.diagnosis().ifPresent(it -> code(it.paste()));
     }

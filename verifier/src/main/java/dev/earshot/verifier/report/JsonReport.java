@@ -20,6 +20,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import java.util.ArrayList;
@@ -174,7 +175,26 @@ final class JsonReport {
         claim.diagnosis().ifPresent(diagnosis -> verdict.set("diagnosis", diagnosis(diagnosis)));
         node.set("verdict", verdict);
         reports.replays().command(claim.verdict()).ifPresent(command -> node.put("replay", command));
+        TerminationText.diagnosis(report, claim).ifPresent(it -> node.set("termination", termination(it, reports)));
         node.set("obligations", JsonTrees.array(claim.obligations(), it -> obligation(it, reports.sources())));
+        return node;
+    }
+
+    private static ObjectNode termination(TerminationDiagnosis diagnosis, Reports reports) {
+        ObjectNode node = JsonTrees.object().put("answer", diagnosis.answer().id());
+        node.put("text", diagnosis.headline());
+        node.set("evidence", JsonTrees.array(diagnosis.evidence(), JsonTrees::string));
+        diagnosis.next().ifPresent(next -> node.put("next", next));
+        diagnosis.times().ifPresent(times -> node.put("times", times).put("proved", diagnosis.isProved()));
+        diagnosis.lasso().ifPresent(lasso -> {
+            List<String> crashed = new ArrayList<>();
+            diagnosis.crashed().forEach(p -> crashed.add(p.toString()));
+            node.put("n", lasso.schedule().n());
+            node.put("rounds", lasso.schedule().rounds().size());
+            node.put("loop", lasso.loop().orElseThrow());
+            node.set("crashed", JsonTrees.array(crashed, JsonTrees::string));
+            reports.replays().command(lasso).ifPresent(command -> node.put("replay", command));
+        });
         return node;
     }
 

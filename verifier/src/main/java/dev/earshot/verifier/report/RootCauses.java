@@ -212,7 +212,11 @@ public final class RootCauses {
         List<ClaimReport> others =
                 causes.stream().filter(cause -> !cause.equals(shown)).toList();
         int explained = rank(causes.get(0)) < rank(shown) ? 1 : 0;
-        return blocks(others.subList(0, explained), others.subList(explained, others.size()), replays);
+        return Stream.of(
+                        TerminationText.of(report, shown, replays, style),
+                        blocks(others.subList(0, explained), others.subList(explained, others.size()), replays))
+                .filter(block -> !block.isEmpty())
+                .collect(Collectors.joining("\n"));
     }
 
     /** The {@link #explanations}, or those after a run that has been shown. */
@@ -222,6 +226,10 @@ public final class RootCauses {
 
     /** A cause that is not explained. In a short text the command has a line of its own, to be copied. */
     private String mention(ClaimReport cause, Replays replays) {
+        return lineAndCommand(cause, replays) + TerminationText.of(report, cause, replays, style);
+    }
+
+    private String lineAndCommand(ClaimReport cause, Replays replays) {
         return style.hasFormulas()
                 ? line(cause, replays) + "\n"
                 : line(cause, Replays.none()) + "\n"

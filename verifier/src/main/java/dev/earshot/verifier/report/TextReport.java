@@ -149,9 +149,7 @@ final class TextReport {
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
                 + cause.verdict().strength() + badAssignment(cause.verdict())
                 + others(refuted, "refuted") + others(open, "not proved")
-                + ClosingSentence.besideFalseInvariants(report)
-                        .map(it -> "; " + it)
-                        .orElse("");
+                + ClosingSentence.besideRefuted(report).map(it -> "; " + it).orElse("");
     }
 
     private static String badAssignment(Verdict verdict) {

@@ -14,7 +14,6 @@ import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,7 +219,7 @@ class RunStoryTest {
     }
 
     @Test
-    void a_termination_says_who_has_not_decided_and_what_to_do() {
+    void a_termination_says_who_has_not_decided() {
         Trace run = run(
                 spec -> spec.termination("ends").when(PerRound.majority()).then("done", Consensus.allDecided()),
                 "ends: done",
@@ -228,8 +227,5 @@ class RunStoryTest {
                 5);
 
         assertThat(RunStory.sentences(run)).containsExactly("p0 has not decided after the good rounds");
-        assertThat(Explanation.hintOnTermination(new Verdict.Refuted(run))).isPresent();
-        assertThat(Explanation.hintOnTermination(new Verdict.Refuted(Samples.disagreement())))
-                .isEmpty();
     }
 }

@@ -1,0 +1,108 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.termination.SmallGroups;
+import dev.earshot.verifier.explore.termination.TerminationFindings;
+import dev.earshot.verifier.explore.termination.TerminationWording;
+import dev.earshot.verifier.explore.termination.Trial;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Says of each refuted termination whether more good rounds would help. It searches the small groups, and verifies the
+ * number of repetitions that they need for all n. It begins when the verdicts are final, and changes none.
+ *
+ * @param <P> the processes
+ */
+@NullMarked
+final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
+    private final ObligationContext<P> context;
+    private final BiFunction<Protocol<P>, String, Optional<Verdict>> verifier;
+
+    /** @param verifier gives the final verdict on one claim of an edited protocol */
+    TerminationDiagnoses(ObligationContext<P> context, BiFunction<Protocol<P>, String, Optional<Verdict>> verifier) {
+        this.context = context;
+        this.verifier = verifier;
+    }
+
+    /** One for each refuted termination among these; none if the verification is cancelled meanwhile. */
+    List<TerminationDiagnosis> of(List<ClaimReport> claims) {
+        // every proof would rest on a claim that is false, or on the lemmas that it has left unexamined
+        boolean maySucceed = claims.stream()
+                .allMatch(claim -> claim.verdict().isGood() || claim.kind().equals("termination"));
+        List<TerminationDiagnosis> diagnoses = new ArrayList<>();
+        for (GoodPhases<P> phases : context.protocol.spec().terminations()) {
+            for (ClaimReport claim : claims) {
+                if (claim.name().equals(phases.name()) && claim.verdict() instanceof Verdict.Refuted refuted) {
+                    diagnoses.add(of(phases, refuted.trace(), maySucceed));
+                }
+            }
+        }
+        return context.scheduler.isCancelled() ? List.of() : diagnoses;
+    }
+
+    private TerminationDiagnosis of(GoodPhases<P> phases, Trace refutation, boolean maySucceed) {
+        if (context.options.quick()) {
+            return TerminationDiagnosis.undecided(phases.name(), "a quick check does not search", "verify it in full");
+        }
+        context.progress.diagnosing(phases.name());
+        TerminationFindings findings = new TerminationFindings(phases);
+        try {
+            search(findings);
+        } catch (ProtocolException | IllegalArgumentException e) {
+            return TerminationDiagnosis.undecided(
+                    phases.name(), String.valueOf(e.getMessage()), TerminationWording.BY_HAND);
+        }
+        findings.addRefutation(refutation);
+
+        // a sequence takes the proof of a termination from its part, where the edit belongs
+        boolean isTried = maySucceed
+                && findings.times().isPresent()
+                && !ProtocolStructure.whole(context.protocol).isSequence()
+                && !context.scheduler.isCancelled();
+        return findings.diagnosis(isTried ? trial(phases.name(), findings) : new Trial.None());
+    }
+
+    private void search(TerminationFindings findings) {
+        int least = context.session.groups().least();
+        for (int n = least; n <= Math.max(least, SmallGroups.LARGEST); n++) {
+            List<Protocol<P>> instances = context.instances.among(n);
+            ExplorationOptions options =
+                    SmallGroups.options(n, context.options.states(), instances.size(), context.scheduler::isCancelled);
+            for (Protocol<P> instance : instances) {
+                if (findings.isSettled() || context.scheduler.isCancelled()) {
+                    return;
+                }
+                findings.search(instance, options);
+            }
+        }
+    }
+
+    private Trial trial(String termination, TerminationFindings findings) {
+        Protocol<P> stated = context.protocol;
+        Protocol<P> edited = stated.withClaims(spec -> {
+            spec.include(stated.spec(), any -> true);
+            spec.restate(termination, findings.times().orElseThrow(), findings.falseClaims());
+        });
+        Verdict verdict = verifier.apply(edited, termination).orElse(null);
+        if (verdict instanceof Verdict.Proved proved) {
+            return new Trial.Proved("for " + proved.reach());
+        }
+        return verdict instanceof Verdict.Refuted refuted
+                ? new Trial.Refuted(refuted.trace().schedule().n())
+                : new Trial.Open();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.earshot.verifier.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.report.Format;
+import dev.earshot.verifier.report.Reports;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a verification says after it has refuted a termination. */
+@Tag("medium")
+class TerminationDiagnosesTest {
+    /** Decides 1 in its second round with messages. In a large group it may need a third. */
+    static class Cautious extends DecidingProcess<Integer, Integer> {
+        boolean once;
+        boolean twice;
+
+        @Override
+        protected void init(Integer input) {}
+
+        boolean needsThird() {
+            return false;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Listen());
+        }
+
+        final class Listen extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(1);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (!in.isEmpty()) {
+                    if (needsThird() ? twice : once) {
+                        decide(1);
+                    }
+                    twice = once;
+                    once = true;
+                }
+            }
+        }
+    }
+
+    static final class SlowerIfLarge extends Cautious {
+        @Override
+        boolean needsThird() {
+            return n() > 5;
+        }
+    }
+
+    private static <P extends Cautious> Protocol<P> claiming(Supplier<P> maker, int times) {
+        return Protocol.of(maker, spec -> {
+            spec.property("agreement", Consensus.agreement());
+            spec.termination("ends")
+                    .when(PerRound.nonEmpty())
+                    .then("done", Consensus.allDecided())
+                    .times(times);
+        });
+    }
+
+    private static Report verified(Protocol<?> protocol) {
+        return ToyBudget.verifier().inferring(true).diagnosing().verify(protocol);
+    }
+
+    private static Verdict verdict(Report report, String claim) {
+        return report.claims().stream()
+                .filter(it -> it.name().equals(claim))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
+    }
+
+    @Test
+    void safety_is_proved_and_so_is_the_number_that_the_claim_lacks() {
+        Report report = verified(claiming(Cautious::new, 1));
+
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(verdict(report, "ends")).isInstanceOf(Verdict.Refuted.class);
+        assertThat(verdict(report, "agreement")).isInstanceOf(Verdict.Proved.class);
+        assertThat(Reports.of(List.of(report)).render(Format.TEXT))
+                .contains("TERMINATION  Cautious.ends: the good rounds suffice if they come 2 times\n"
+                        + "  once is too few for n=1\n"
+                        + "  it is proved that 2 times suffice for all n\n");
+        assertThat(Reports.of(List.of(report)).render(Format.JSON))
+                .containsPattern("(?s)\"answer\" ?: \"too_few\".*\"times\" ?: 2,\\s+\"proved\" ?: true");
+        assertThat(Reports.of(List.of(report)).render(Format.HTML))
+                .contains("ends: the good rounds suffice if they come 2 times");
+    }
+
+    @Test
+    void with_that_number_the_claim_is_proved_and_needs_no_answer() {
+        Report report = verified(claiming(Cautious::new, 2));
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(ClaimAccounting.terminations(report)).isEmpty();
+    }
+
+    @Test
+    void a_number_that_suffices_only_in_small_groups_is_not_called_proved() {
+        TerminationDiagnosis answer = ClaimAccounting.terminations(verified(claiming(SlowerIfLarge::new, 1)))
+                .get(0);
+
+        assertThat(answer.isProved()).isFalse();
+        assertThat(String.join("\n", answer.evidence()))
+                .containsAnyOf("2 times are too few for n=6", "for n=1 to 5; that is not proved for all n");
+        assertThat(answer.headline()).doesNotStartWith("the good rounds suffice");
+    }
+}
