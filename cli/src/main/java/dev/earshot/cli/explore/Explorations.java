@@ -42,6 +42,7 @@ final class Explorations {
      * @param inductive whether to check the invariants from every state instead of exploring
      * @param always what every round satisfies in a run that goes on for ever
      * @param again what some round satisfies again and again; with neither, this is not asked
+     * @param repeats whether to repeat the good rounds of each termination
      */
     record Question(
             ExplorationOptions options,
@@ -51,6 +52,7 @@ final class Explorations {
             boolean inductive,
             List<String> always,
             List<String> again,
+            boolean repeats,
             boolean verbose) {
         boolean isForEver() {
             return !always.isEmpty() || !again.isEmpty();
@@ -162,7 +164,8 @@ final class Explorations {
             if (question.isForEver()) {
                 return fair(protocol, options, needed);
             }
-            return runs(protocol, options, needed);
+            ExploredRuns runs = runs(protocol, options, needed);
+            return question.repeats() ? repeated(runs) : runs;
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);
         }
@@ -175,6 +178,17 @@ final class Explorations {
         Optional<StatePicture> picture =
                 question.drawn() ? Optional.of(StatePicture.of(protocol, all(options))) : Optional.empty();
         return new ExploredRuns(protocol, options, needed, exploration, kept, needs, picture);
+    }
+
+    private RepeatedGoodRounds repeated(ExploredRuns runs) {
+        Protocol<?> protocol = runs.protocol();
+        Set<String> selected = runs.options().claims();
+        return new RepeatedGoodRounds(
+                runs,
+                protocol.spec().terminations().stream()
+                        .filter(phases -> selected.isEmpty() || selected.contains(phases.name()))
+                        .map(phases -> RepeatedGoodRounds.Finding.of(protocol, phases, begun(runs.options()), files))
+                        .toList());
     }
 
     /** Runs that go on for ever, for each termination that is claimed. */

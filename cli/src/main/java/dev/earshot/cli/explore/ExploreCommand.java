@@ -136,6 +136,13 @@ public final class ExploreCommand implements Command {
     List<String> always = List.of();
 
     @Option(
+            names = "--good-rounds",
+            description =
+                    "Also repeat the good rounds of each termination after any prefix, and tell how often they must"
+                            + " come, or show a run in which they never reach the goal.")
+    boolean goodRounds;
+
+    @Option(
             names = "--turns",
             description = "Let the processes coordinate in turn, as they do when they run, and not in every order.")
     boolean turns;
@@ -202,6 +209,7 @@ public final class ExploreCommand implements Command {
                         inductive,
                         always,
                         again,
+                        goodRounds,
                         verbose),
                 new RunFiles("explore", console, folder, classPath));
         Answer answer = Interruption.told(
@@ -216,6 +224,10 @@ public final class ExploreCommand implements Command {
         if (inductive && (forEver || needed) || forEver && (needed || rounds != null)) {
             throw new InputException("give only one of --inductive, --needed and --again or --always;"
                     + " --again and --always take no --rounds");
+        }
+        if (goodRounds && (inductive || forEver || noReduction || rounds != null)) {
+            throw new InputException("--good-rounds needs runs of any length, so it cannot be combined with --rounds,"
+                    + " --no-reduction, --inductive, --again or --always");
         }
         Set<String> chosen = Protocols.chosen(names, all, classPath);
         ClassPath path = classPath.including(console, names).get(console);
@@ -250,6 +262,13 @@ public final class ExploreCommand implements Command {
                         .toList(),
                 "--claim",
                 protocol);
+        if (goodRounds
+                && !all
+                && protocol.spec().terminations().stream()
+                        .noneMatch(phases -> claims.isEmpty() || claims.contains(phases.name()))) {
+            throw new InputException("--good-rounds: " + protocol.name() + " has no termination claim"
+                    + (claims.isEmpty() ? "; state one with spec.termination" : " among those of --claim"));
+        }
         Stated.require(without, "--without", "assumption", assumed, protocol);
     }
 

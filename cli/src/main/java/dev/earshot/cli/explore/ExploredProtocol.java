@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The result for one protocol. */
-sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRuns {
+sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRuns, RepeatedGoodRounds {
     Protocol<?> protocol();
 
     ExplorationOptions options();
