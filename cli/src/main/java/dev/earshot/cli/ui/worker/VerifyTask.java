@@ -7,6 +7,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.cli.verify.SourceFolders;
 import dev.earshot.cli.verify.VerifyCommand;
+import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ClaimAccounting;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
@@ -71,6 +73,7 @@ final class VerifyTask {
                         store)
                 .withLemmas(console.resolve(Path.of(LemmaDirectory.USUAL)), false)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
+                .diagnosing()
                 .verify(protocol);
         List<ScheduleDraft> runs = new ArrayList<>();
         List<JsonBuilder> claims = new ArrayList<>();
@@ -112,6 +115,7 @@ final class VerifyTask {
             }
             claims.add(row);
         }
+        ClaimAccounting.terminations(report).forEach(answer -> claims.add(row(protocol, answer, runs)));
         List<String> refusals = claimsNothing
                 ? List.of(ClaimAccounting.nothingClaimed(report))
                 : report.refusals().stream().map(Report.Refusal::text).toList();
@@ -126,5 +130,25 @@ final class VerifyTask {
                         .and("inferred", report.inferred())
                         .toString(),
                 runs);
+    }
+
+    /** The answer on a refuted termination, as a row beside the claims. Its lasso is added to the runs. */
+    private static JsonBuilder row(Protocol<?> protocol, TerminationDiagnosis answer, List<ScheduleDraft> runs) {
+        JsonBuilder row = JsonBuilder.of("name", answer.claim() + ", repeated")
+                .and("kind", "termination")
+                .and("strength", answer.headline())
+                .and("holdsIf", "")
+                .and("progress", List.of())
+                .and("diagnosis", answer.evidence())
+                .and("hint", answer.next().orElse(""))
+                .and("holds", false);
+        answer.lasso()
+                .filter(it -> it.schedule().n() <= ScheduleDraft.PROCESSES)
+                .ifPresent(lasso -> {
+                    row.and("run", runs.size());
+                    runs.add(LoadedDraft.draft(protocol, lasso.schedule())
+                            .withLoop(DraftLoop.of(lasso.loop().orElseThrow(), RunView.of(lasso))));
+                });
+        return row;
     }
 }
