@@ -347,7 +347,7 @@ class VerifyTest {
 
         Ran ran = earshot("verify", "mine.Hasty", "--classpath", "classes", "--cases", "5", "--claim", "agreement");
 
-        assertThat(ran.out()).contains(" inferred)", "\nPROVED  Hasty for all n: agreement\n");
+        assertThat(ran.out()).contains(" inferred)", "\nPROVED  Hasty for all n: agreement, irrevocability\n");
         assertThat(ran.exit()).isZero();
     }
 }

@@ -32,10 +32,7 @@ record PendingRemarks(
     /** On the specification, on the branches of the code, and on what was searched. */
     ReportNotes notes(Reader reader) {
         SystemProofs<?> proofs = attempt.proofs();
-        return ReportNotes.of(SpecificationNotes.of(
-                        proofs.context().system,
-                        proofs.decisions(),
-                        attempt.runs().broken().keySet()))
+        return ReportNotes.of(SpecificationNotes.of(proofs.context().system, proofs.decisions()))
                 .and(branches.map(it -> it.await(place -> reader.source(proofs.context().protocol, place)))
                         .orElse(ReportNotes.NONE))
                 .and(attempt.notes());

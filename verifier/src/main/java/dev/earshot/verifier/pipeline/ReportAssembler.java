@@ -11,6 +11,7 @@ import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.attempts.Attempt;
@@ -164,6 +165,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         if (claims.isEmpty() && asked.stream().anyMatch(ClaimAccounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
+        notes.addAll(SpecificationNotes.singleGoodRounds(
+                model.selected(), ResultVerdicts.claimsWith(claims, Verdict.Refuted.class::isInstance)));
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
                 .filter(any -> setup.inference() != VerificationBackend.InferenceMode.OTHERS_GIVEN)
                 .ifPresent(notes::add);

@@ -23,19 +23,11 @@ final class SpecificationNotes {
 
     private SpecificationNotes() {}
 
-    /**
-     * The notes on constraints, assumptions and good rounds.
-     *
-     * @param broken the claims that a run breaks
-     */
-    static List<String> of(RoundSystem system, ObligationDecisions decisions, Set<String> broken) {
+    /** The notes on constraints and assumptions. */
+    static List<String> of(RoundSystem system, ObligationDecisions decisions) {
         return decisions.byObligation().isEmpty()
                 ? List.of()
-                : Stream.of(
-                                constraints(system),
-                                renamed(system),
-                                weaknesses(decisions),
-                                singleGoodRounds(system, broken))
+                : Stream.of(constraints(system), renamed(system), weaknesses(decisions))
                         .flatMap(List::stream)
                         .toList();
     }
@@ -92,7 +84,7 @@ final class SpecificationNotes {
     }
 
     /** Refuted termination claims whose conditions may have been meant for successive rounds. */
-    private static List<String> singleGoodRounds(RoundSystem system, Set<String> broken) {
+    static List<String> singleGoodRounds(RoundSystem system, Set<String> broken) {
         return system.terminations().stream()
                 .filter(chain -> broken.contains(chain.name())
                         && chain.links().size() == 1

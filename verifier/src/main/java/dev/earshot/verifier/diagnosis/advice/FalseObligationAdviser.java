@@ -233,7 +233,7 @@ final class FalseObligationAdviser {
         }
         if (open.kind() == Obligation.Kind.DEFINED
                 && step.flatMap(Trace::violation).map(Violation::where).isPresent()) {
-            // no search looks for runs in which a claim throws, so the state may even be initial
+            // only a command ends at a run in which a claim throws, so the state may even be initial
             return new SuggestedStep(
                     "it throws in a state that the invariants allow",
                     "guard the operation in the claim; or, if no run starts in or reaches such a state, " + next);

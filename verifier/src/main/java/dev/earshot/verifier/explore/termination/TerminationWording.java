@@ -109,7 +109,7 @@ public final class TerminationWording {
     }
 
     private static String ofGoodRounds(Trace lasso) {
-        return "for n=" + lasso.schedule().n() + ", the good " + loop(lasso) + " can repeat for ever without the goal";
+        return "for n=" + lasso.schedule().n() + ", the good " + loop(lasso) + " can repeat forever without the goal";
     }
 
     TerminationDiagnosis blocks(StableRuns.Block block) {
@@ -117,7 +117,7 @@ public final class TerminationWording {
         PidSet crashed = block.crashed();
         List<String> evidence = new ArrayList<>();
         evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso)
-                + " can repeat for ever without the goal, although "
+                + " can repeat forever without the goal, although "
                 + (crashed.isEmpty() ? "all" : "the live") + " processes hear each other"
                 + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
         if (!crashed.isEmpty()) {
