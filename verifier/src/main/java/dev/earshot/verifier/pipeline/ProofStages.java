@@ -55,6 +55,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     /** The refuted claims without which the rest was tried. */
     private final Set<String> triedWithout = new HashSet<>();
 
+    private boolean seeksOnlyProof;
+
     /** Generates the obligations, and reads the lemma file. */
     ProofStages(ProofModel<P> model, CrossCheckRunner checks) {
         this(model, checks, Optional.empty());
@@ -116,8 +118,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         }
 
         // 6. The long searches for runs. Advice comes first, since it can make them needless.
-        adviseEarly(attempt);
-        searchLongRuns(attempt);
+        if (!seeksOnlyProof) {
+            adviseEarly(attempt);
+            searchLongRuns(attempt);
+        }
         if (!attempt.isSettled()) {
             endAtClaimError(runs::claimError);
         }
@@ -131,6 +135,12 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             attempt.use(prover.checked(attempt.proofs().decisions()));
         }
         return new Result<>(model, this, attempt);
+    }
+
+    /** Takes the steps without the costly searches for runs, where only a proof is of use. */
+    Result<P> runForProof() {
+        seeksOnlyProof = true;
+        return run();
     }
 
     /** Decides the obligations of these claims alone. All others stay open, so a proof counts only given those. */
@@ -295,7 +305,10 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
             return;
         }
         InvariantStrengthening<P> strengthening = new InvariantStrengthening<>(
-                context, attempt.firstProofs().decisions(), attempt.runs()::refutesAfter, openStep::showOfInference);
+                context,
+                attempt.firstProofs().decisions(),
+                suspicion -> !seeksOnlyProof && attempt.runs().refutesAfter(suspicion),
+                openStep::showOfInference);
         attempt.use(during(Attempt.Stage.LEMMAS, () -> strengthening.searched(lemmaFile)));
         attempt.runs().afterInference();
         if (attempt.proofs().isAllProved()) {

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -94,7 +95,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             return reports.ofRefusedCode(reading);
         }
 
-        Admitted<P> admitted = admitted(reading, rules, output);
+        Admitted<P> admitted = admitted(reading, rules, output, it -> areOthersGiven() ? it.runAlone(asked) : it.run());
 
         // 7. Add advice and notes, which hold no verdict back.
         ProofAttempt<P> attempt = admitted.attempt();
@@ -121,7 +122,11 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             CheckResults checked,
             ProofGate.FinalVerdicts verdicts) {}
 
-    private Admitted<P> admitted(Reading reading, List<ClosingRule> rules, List<OutputReading> output) {
+    private Admitted<P> admitted(
+            Reading reading,
+            List<ClosingRule> rules,
+            List<OutputReading> output,
+            Function<ProofStages<P>, ProofStages.Result<P>> steps) {
         // 2. Add what the claims rest on, the proofs of a sequence's parts, and auxiliary invariants.
         ReadProtocol<P> subject = new ReadProtocol<>(protocol, reading, setup, results, scheduler);
         ResultPremises premises = resultPremises(subject, output);
@@ -132,8 +137,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         CrossCheckRunner checks = new CrossCheckRunner(stated.subject());
         try {
             // 3. Prove the obligations, search for runs against the claims, and infer missing invariants.
-            ProofStages<P> first = new ProofStages<>(stated, checks);
-            ProofStages.Result<P> result = areOthersGiven() ? first.runAlone(asked) : first.run();
+            ProofStages.Result<P> result = steps.apply(new ProofStages<>(stated, checks));
             ProofModel<P> model = result.model();
             ProofStages<P> stages = result.stages();
             ProofAttempt<P> attempt = result.attempt();
@@ -191,7 +195,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         List<OutputReading> output = new ArrayList<>();
         Reading reading = read(rules, output);
         return reading.system().stream()
-                .flatMap(any -> admitted(reading, rules, output).verdicts().claims().stream())
+                .flatMap(any -> admitted(reading, rules, output, ProofStages::runForProof).verdicts().claims().stream())
                 .filter(it -> it.name().equals(claim))
                 .map(Report.ClaimReport::verdict)
                 .findFirst();
