@@ -107,8 +107,9 @@ class LassoReplayTest {
                         "REFUTED  Flipping.ends: done",
                         "  -- rounds 2 to 3 can repeat forever without reaching the goal --\n  2 Flip",
                         "  3 Flip",
-                        "  note: the run is a lasso, as the search that recorded it found; the replay went through"
-                                + " its loop once, and checked no claim after the violation in round 1\n")
+                        "  note: the search that recorded this run found that its loop can repeat forever, so that the"
+                                + " goal is never reached; the replay went through the loop once, and its verdicts are about"
+                                + " that finite run, and checked no claim after the violation in round 1\n")
                 .endsWith(" rounds=3 same=true\n");
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(folder.resolve("again.itf.json")).hasContent(lasso());

@@ -120,7 +120,8 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     /** A replay cannot tell that a loop goes on, so the note says who did. */
     private String lasso() {
         int broken = trace.schedule().rounds().size();
-        return "the run is a lasso, as the search that recorded it found; the replay went through its loop once"
+        return "the search that recorded this run found that its loop can repeat forever, so that the goal is never"
+                + " reached; the replay went through the loop once, and its verdicts are about that finite run"
                 + (broken < rounds() ? ", and checked no claim after the violation in round " + broken : "");
     }
 

@@ -134,6 +134,9 @@ final class HtmlProtocol {
         LivenessRequirements.of(report, claim).stream()
                 .flatMap(liveness -> liveness.remarks().stream())
                 .forEach(remark -> page.element("span", remark, "class", "condition"));
+        TerminationText.diagnosis(report, claim)
+                .ifPresent(it -> page.element(
+                        "a", it.headline(), "class", "condition", "href", "#" + anchor(claim) + "-answer"));
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));
         page.close().close().line();
     }
@@ -167,10 +170,8 @@ final class HtmlProtocol {
     }
 
     private void termination(TerminationDiagnosis diagnosis, String id) {
-        String css = HtmlReport.css(VerdictKind.UNKNOWN);
-        page.open("article", "class", "finding " + css, "id", id).line();
-        page.open("h3").element("span", "Termination", "class", "badge " + css);
-        page.text(" " + diagnosis.claim() + ": " + diagnosis.headline()).close().open("ul");
+        page.open("article", "class", "finding", "id", id).line();
+        page.element("h3", diagnosis.claim() + ": " + diagnosis.headline()).open("ul");
         diagnosis.evidence().forEach(line -> page.element("li", line));
         page.close().line();
         diagnosis

@@ -148,6 +148,9 @@ final class TextReport {
         long open = causes.causes().size() + causes.consequences().size() - 1 - refuted;
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
                 + cause.verdict().strength() + badAssignment(cause.verdict())
+                + TerminationText.diagnosis(report, cause)
+                        .map(it -> ": " + it.headline())
+                        .orElse("")
                 + others(refuted, "refuted") + others(open, "not proved")
                 + ClosingSentence.besideRefuted(report).map(it -> "; " + it).orElse("");
     }

@@ -48,7 +48,8 @@ public final class TerminationWording {
         if (areTooFew) {
             edits.add(
                     phases.timesStated() == 1
-                            ? "append .times(" + times + ") to the termination at " + goalPlace()
+                            ? "append .times(" + times + ") to the termination at "
+                                    + ProtocolException.place(goal().where())
                             : "change times(" + phases.timesStated() + ") to times(" + times + ")");
         }
         if (!falseClaims.isEmpty()) {
@@ -71,9 +72,8 @@ public final class TerminationWording {
                 PidSet.empty());
     }
 
-    private String goalPlace() {
-        return ProtocolException.place(
-                phases.links().get(phases.links().size() - 1).where());
+    private GoodPhases.Link<?> goal() {
+        return phases.links().get(phases.links().size() - 1);
     }
 
     TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck) {
@@ -108,8 +108,12 @@ public final class TerminationWording {
                 PidSet.empty());
     }
 
-    private static String ofGoodRounds(Trace lasso) {
-        return "for n=" + lasso.schedule().n() + ", the good " + loop(lasso) + " can repeat forever without the goal";
+    private String ofGoodRounds(Trace lasso) {
+        return "for n=" + lasso.schedule().n() + ", the good " + loop(lasso) + missesGoal();
+    }
+
+    private String missesGoal() {
+        return " can repeat forever without reaching \"" + goal().reached() + '"';
     }
 
     TerminationDiagnosis blocks(StableRuns.Block block) {
@@ -117,7 +121,7 @@ public final class TerminationWording {
         PidSet crashed = block.crashed();
         List<String> evidence = new ArrayList<>();
         evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso)
-                + " can repeat forever without the goal, although "
+                + missesGoal() + ", although "
                 + (crashed.isEmpty() ? "all" : "the live") + " processes hear each other"
                 + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
         if (!crashed.isEmpty()) {
