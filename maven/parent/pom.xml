@@ -21,11 +21,13 @@
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.2</commons-statistics.version>
+    <disruptor.version>4.0.0</disruptor.version>
     <ecj.version>3.39.0</ecj.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <jackson.version>2.22.4</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
+    <log4j.version>2.25.4</log4j.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.17.4</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>

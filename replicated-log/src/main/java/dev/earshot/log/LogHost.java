@@ -363,6 +363,7 @@ public final class LogHost implements AutoCloseable {
                     timeout.toNanos(), patience.toNanos(), drift, snapshotBytes, HostSettings.shareOfHeap());
             HostSetup setup = new HostSetup(settings, slots, pendingBytes, notices, observers, LogException::stopped);
             setup.warnOfGivenConditions();
+            setup.warnOfUnmutedLog();
             return setup;
         }
     }

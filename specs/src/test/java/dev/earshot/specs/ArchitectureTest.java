@@ -51,7 +51,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("dev.earshot.specs.itf")
             .and()
-            .doNotHaveSimpleName("LogbackGate")
+            .haveNameNotMatching(".*\\.(LogbackGate|Log4jGate|Slf4jProvider)")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage("dev.earshot.specs..", "java..", "org.jspecify.."));
 
@@ -70,6 +70,14 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.earshot.specs..", "java..", "org.jspecify..", "ch.qos.logback..", "org.slf4j.."));
+
+    @ArchTest
+    static final ArchRule the_gate_of_log4j_and_the_provider_know_only_slf4j = classes()
+            .that()
+            .haveNameMatching(".*\\.(Log4jGate|Slf4jProvider)")
+            .should()
+            .onlyDependOnClassesThat(
+                    resideInAnyPackage("dev.earshot.specs..", "java..", "org.jspecify..", "org.slf4j.."));
 
     @ArchTest
     static final ArchRule nothing_prints = noClasses()

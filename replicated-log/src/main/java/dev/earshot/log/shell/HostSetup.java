@@ -4,6 +4,7 @@ import dev.earshot.log.ports.HostSettings;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.lockstep.PrintedLines;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +55,16 @@ public record HostSetup(
                             + " verify it without that condition, as log serve does",
                     null);
         }
+    }
+
+    /** Warns if the runs for the identity may reach the algorithm's log. */
+    public void warnOfUnmutedLog() {
+        PrintedLines.warningOfUnmutedLog(protocol.protocol().type()).ifPresent(warning -> {
+            String line = "a member " + warning;
+            if (!isTaken(line)) {
+                LOG.warn(line);
+            }
+        });
     }
 
     /** Tells of a failure. An unexpected throwable is logged with its stack in any case. */

@@ -22,6 +22,7 @@ import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.PrintedLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -148,6 +149,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (probe == null) {
             // an experiment sees all inputs, and checks them itself
             InputWarnings.of(context, settings.sharesInputs()).forEach(notices::warn);
+            PrintedLines.warningOfUnmutedLog(context.protocol().type()).ifPresent(notices::warn);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.output.PrintingCode;
 import dev.earshot.specs.output.ProtocolOutput;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,6 +56,14 @@ public final class PrintedLines {
         if (code.printsOrLogs()) {
             ProtocolOutput.install(code);
         }
+    }
+
+    /** The warning for a member, without its name, if the log of this class of processes cannot be muted. */
+    public static Optional<String> warningOfUnmutedLog(Class<?> process) {
+        return ProtocolOutput.providerWithoutGate(CODE.get(process))
+                .map(provider -> "cannot mute the SLF4J provider " + provider + ", so the log of "
+                        + process.getSimpleName() + " may have lines of Earshot's test runs, with invented inputs and"
+                        + " decisions; use Logback, Log4j 2 or java.util.logging, or turn the algorithm's logger off");
     }
 
     /** Whether the code of this class of processes names a logger. */

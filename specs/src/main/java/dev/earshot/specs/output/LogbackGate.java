@@ -7,8 +7,6 @@ import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.ILoggerFactory;
-import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
@@ -24,14 +22,8 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
     }
 
     /** Adds the gate, unless that is done or SLF4J writes to another library. */
-    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     static void install() {
-        ILoggerFactory factory;
-        // while another thread initialises SLF4J under this lock, the factory is a substitute
-        synchronized (LoggerFactory.class) {
-            factory = LoggerFactory.getILoggerFactory();
-        }
-        if (factory instanceof LoggerContext loggers
+        if (Slf4jProvider.factory() instanceof LoggerContext loggers
                 && loggers.getCopyOfListenerList().stream().noneMatch(LogbackGate.class::isInstance)) {
             LogbackGate gate = new LogbackGate(loggers);
             loggers.addListener(gate);
@@ -50,7 +42,9 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
         if (ProtocolOutput.wantsAllLevels()) {
             return FilterReply.ACCEPT;
         }
-        if (!mayBeWritten(logger, level) || !ProtocolOutput.isMuted() || (format == null && isLevelTest())) {
+        if (!mayBeWritten(logger, level)
+                || !ProtocolOutput.isMuted()
+                || (format == null && Slf4jProvider.isLevelTest(LogbackGate::isOfLogback))) {
             return FilterReply.NEUTRAL;
         }
         if (level.isGreaterOrEqual(logger.getEffectiveLevel())) {
@@ -66,22 +60,8 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
                 || loggers.getTurboFilterList().size() > 1;
     }
 
-    /**
-     * Whether the caller has asked a method such as {@code isInfoEnabled}, whose answer must stay as it is configured.
-     * {@code atInfo} asks too, and some releases of Logback write the line that it begins without asking again.
-     */
-    private static boolean isLevelTest() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.takeWhile(frame -> isOfLogging(frame.getClassName()))
-                        .reduce((inner, outer) -> outer))
-                .filter(called -> called.getMethodName().startsWith("is"))
-                .isPresent();
-    }
-
-    private static boolean isOfLogging(String className) {
-        return className.equals(LogbackGate.class.getName())
-                || className.startsWith("ch.qos.logback.")
-                || Loggers.isOfSlf4j(className);
+    private static boolean isOfLogback(String className) {
+        return className.equals(LogbackGate.class.getName()) || className.startsWith("ch.qos.logback.");
     }
 
     /** A new configuration, as Spring Boot makes one, has removed all turbo filters. The first that decides wins. */

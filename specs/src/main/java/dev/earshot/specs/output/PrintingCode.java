@@ -15,9 +15,11 @@ import java.util.stream.Stream;
  *
  * @param prints whether they name a stream
  * @param logs whether they name a logger
+ * @param usesSlf4j whether they name a logger of SLF4J
  * @param loggerNames the names that they may give to a logger: constants, and those of the classes
  */
-public record PrintingCode(Set<String> classNames, boolean prints, boolean logs, Set<String> loggerNames) {
+public record PrintingCode(
+        Set<String> classNames, boolean prints, boolean logs, boolean usesSlf4j, Set<String> loggerNames) {
     /** Copies the sets. */
     public PrintingCode {
         classNames = Set.copyOf(classNames);
@@ -36,6 +38,7 @@ public record PrintingCode(Set<String> classNames, boolean prints, boolean logs,
                 classNames,
                 mention(pools, "java/io/PrintStream"),
                 logs,
+                mention(pools, "org/slf4j/Logger"),
                 logs ? loggerNames.collect(Collectors.toSet()) : Set.of());
     }
 

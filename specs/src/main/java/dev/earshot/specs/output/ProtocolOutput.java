@@ -1,5 +1,6 @@
 package dev.earshot.specs.output;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public final class ProtocolOutput {
     /** The receiver that drops everything. */
     public static final Consumer<String> NOWHERE = text -> {};
 
+    private static final String SLF4J = "org.slf4j.LoggerFactory";
+
     private static final ThreadLocal<@Nullable Consumer<String>> OF_THREAD = new ThreadLocal<>();
     private static volatile @Nullable Consumer<String> ofRuns;
     private static volatile boolean isInstalled;
@@ -27,7 +30,7 @@ public final class ProtocolOutput {
     /** From now on, searches of the algorithm with this code are silent. Call it again to cover loggers that are newer. */
     public static synchronized void install(PrintingCode code) {
         code.classNames().forEach(PrintOrigin::register);
-        if ("all".equals(System.getProperty("earshot.prints"))) {
+        if (isSwitchedOff()) {
             return;
         }
         if (!(System.out instanceof DivertedStream)) {
@@ -40,7 +43,21 @@ public final class ProtocolOutput {
         if (code.logs() && isPresent("ch.qos.logback.classic.LoggerContext")) {
             LogbackGate.install();
         }
+        if (code.logs() && isPresent(Log4jGate.FACTORY) && isPresent(SLF4J)) {
+            Log4jGate.install();
+        }
         isInstalled = true;
+    }
+
+    /** After {@link #install}, the class of SLF4J's provider if this code logs to it and Earshot has no gate there. */
+    public static Optional<String> providerWithoutGate(PrintingCode code) {
+        return code.usesSlf4j() && !isSwitchedOff() && isPresent(SLF4J)
+                ? Slf4jProvider.withoutGate()
+                : Optional.empty();
+    }
+
+    private static boolean isSwitchedOff() {
+        return "all".equals(System.getProperty("earshot.prints"));
     }
 
     private static boolean isPresent(String className) {
