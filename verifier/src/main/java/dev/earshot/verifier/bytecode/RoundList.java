@@ -44,7 +44,7 @@ final class RoundList {
 
     /** The calls whose effect depends on an index, each with the start of its descriptor. */
     private static final String SELECTING =
-            "java/util/((List|ArrayList)[.](get|set|remove|subList)[(]I|Iterator.next[(]).*";
+            "java/util/((List|ArrayList)[.](get|set|remove|subList)[(]I|Iterator.next[(]|Arrays.stream[(].*;II).*";
 
     private final Machine machine;
     private final Class<?> process;

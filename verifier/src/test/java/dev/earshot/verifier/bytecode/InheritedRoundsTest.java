@@ -86,6 +86,7 @@ class InheritedRoundsTest {
         a choice | return super.rounds().subList(k / 5000, 2);
         a choice | var all = copy(); all.set(k / 5000, new Clear()); return all;
         a choice | var all = copy(); all.remove(k / 5000); return all;
+        a choice | Round<?>[] all = {new Clear(), new Clear()}; return Arrays.stream(all, 0, 2 - (k >> 12)).toList();
         an index | var all = copy(); all.addAll(k - 1, List.of(new Clear())); return all;
         a call of remove | var all = copy(); all.remove(new Clear()); return all;
         the static field SHARED | SHARED.set(0, SHARED.get(0) + 1); return List.of(copy().get(SHARED.get(0) / 5000));
