@@ -70,6 +70,20 @@ class SiblingSourcesTest {
 
     @Tag("medium")
     @Test
+    void so_are_those_that_a_class_inherits_from_a_generic_specification() throws IOException {
+        write("Still.java", text("Still", "1"));
+        write(
+                "Base.java",
+                HEAD + "abstract class Base<P> implements Specification<P> { public void specify(Spec<P> s) {} }");
+        assertExit(0, sample(folder, "Still.java"));
+
+        write("More.java", "package own; class More extends Base<Still> {}");
+
+        assertRefused(UNUSED, "Still.java");
+    }
+
+    @Tag("medium")
+    @Test
     void so_are_those_of_a_class_that_is_not_named_like_its_file() throws IOException {
         write("Draft.java", text("Still", "1"));
         write("More.java", HEAD + "class More implements Specification<Still>" + BODY);

@@ -38,7 +38,9 @@ final class CompilationUnits {
                     if (sibling.problem().isPresent()) {
                         units.put(file.path(), sibling);
                     }
-                } else if (subjects.stream().anyMatch(subject -> specifies(sibling, subject))) {
+                } else if (subjects.stream()
+                        .anyMatch(
+                                subject -> specifies(sibling, subject) || inheritsClaims(sibling, subject, siblings))) {
                     units.put(sibling.path(), sibling);
                 }
             }
@@ -79,6 +81,27 @@ final class CompilationUnits {
         return outline.hasErrors()
                 && !outline.declares(subject)
                 && text.replaceAll("\\s", "").contains("Specification<" + subject + ">");
+    }
+
+    /** Whether it extends a generic specification of the package for the subject. */
+    private boolean inheritsClaims(SourceFile sibling, String subject, Collection<SourceFile> siblings) {
+        if (!sibling.unescapedText().contains(subject)) {
+            return false;
+        }
+        Set<String> seen = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(outline(sibling).superclassesFor(subject));
+        while (!open.isEmpty()) {
+            String name = open.remove();
+            for (SourceFile parent : siblings) {
+                if (parent.simpleName().equals(name) && seen.add(name)) {
+                    if (outline(parent).hasSpecification()) {
+                        return true;
+                    }
+                    open.addAll(outline(parent).superclasses());
+                }
+            }
+        }
+        return false;
     }
 
     private SourceOutline outline(SourceFile file) {

@@ -25,6 +25,7 @@ final class SourceOutline {
     private final Set<String> concrete = new HashSet<>();
     private final Set<String> extended = new HashSet<>();
     private final List<Tree> specified = new ArrayList<>();
+    private final List<ParameterizedTypeTree> genericSuperclasses = new ArrayList<>();
     private final List<TypeParameterTree> variables = new ArrayList<>();
     private final boolean hasErrors;
 
@@ -72,6 +73,21 @@ final class SourceOutline {
                                 simpleName(type).equals(name) && (type instanceof MemberSelectTree || !declares(name)));
     }
 
+    /** Whether it has a {@code Specification} of anything. */
+    boolean hasSpecification() {
+        return !specified.isEmpty();
+    }
+
+    /** The generic classes that it extends with this class as their first argument, as in {@code extends Agreeing<Vote>}. */
+    List<String> superclassesFor(String name) {
+        return genericSuperclasses.stream()
+                .filter(type -> type.getTypeArguments().stream()
+                        .limit(1)
+                        .anyMatch(it -> simpleName(it).equals(name)))
+                .map(SourceOutline::simpleName)
+                .toList();
+    }
+
     private Stream<Tree> withBounds(Tree type) {
         return Stream.concat(
                 Stream.of(type),
@@ -104,6 +120,9 @@ final class SourceOutline {
             declared.add(name);
             if (type.getExtendsClause() != null) {
                 extended.add(simpleName(type.getExtendsClause()));
+                if (type.getExtendsClause() instanceof ParameterizedTypeTree generic) {
+                    genericSuperclasses.add(generic);
+                }
                 if (!type.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
                     concrete.add(name);
                 }

@@ -10,6 +10,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,7 @@ public final class UnreferencedSpecFinder {
                 .toList();
         SpecificationLookup.all(process).forEach(type -> pools.putAll(UnusedSpecifications.reachedFrom(type)));
         candidates.forEach(this::examine);
+        pools.forEach(this::examineHeir);
         return found.stream().distinct().sorted().toList();
     }
 
@@ -108,6 +110,28 @@ public final class UnreferencedSpecFinder {
                 Stream.of(type.getDeclaredMethods())
                         .filter(method -> hasClaims(method) && !isForOthers(method))
                         .forEach(this::addIfUnused);
+            }
+        } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
+            // left over from an earlier compilation
+        }
+    }
+
+    /** A class that only inherits {@code specify}, as {@code Claims extends Agreeing<Vote>} does, names no specification. */
+    private void examineHeir(String name, ConstantPool pool) {
+        if (subjects.stream()
+                .noneMatch(subject -> pool.mentions("<L" + subject.getName().replace('.', '/')))) {
+            return;
+        }
+        try {
+            Class<?> type = Class.forName(name, false, process.getClassLoader());
+            if (!Modifier.isAbstract(type.getModifiers())
+                    && !type.isAnonymousClass()
+                    && Specification.class.isAssignableFrom(type)
+                    && type.getGenericSuperclass() instanceof ParameterizedType parent
+                    && subjects.contains(UnusedSpecifications.subjectOf(parent))
+                    && !hasOwner(type)
+                    && !isCalled(type)) {
+                found.add(name);
             }
         } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
             // left over from an earlier compilation
