@@ -191,7 +191,8 @@ class ExploreJunitTest {
         Document document = parsed(forEver.out());
         assertThat(outcomes(document)).containsExactly("all decide after two good rounds: failure for_ever");
         assertThat(elements(document, "failure").get(0).getTextContent())
-                .contains("  round |  p0 ")
+                .contains("  round  | p0 ")
+                .contains("-- round 1 can repeat forever without reaching the goal --")
                 .contains("replay:  ./earshot replay target/earshot/");
         assertThat(forEver.exit()).isEqualTo(1);
     }

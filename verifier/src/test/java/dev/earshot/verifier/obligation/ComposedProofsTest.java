@@ -144,8 +144,11 @@ class ComposedProofsTest {
                             rounds.schedule(),
                             rounds.violation().orElseThrow().claim()))
                     .isEqualTo(rounds);
+            String ofGoodRounds =
+                    "add good rounds in front, whose then(name, claim) excludes the first state; or, if no run reaches it, ";
             assertThat(verdict.hint())
-                    .isEqualTo("state an invariant .after(Relay.Third.class) that excludes the first state: the"
+                    .isEqualTo((name.equals("ends") ? ofGoodRounds : "")
+                            + "state an invariant .after(Relay.Third.class) that excludes the first state: the"
                             + " violation depends on base, and no premise about that state mentions base");
         }
     }
