@@ -6,6 +6,7 @@ import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -52,10 +53,10 @@ public final class GoodPhases<P> {
     private boolean isReplaced;
     /** Whether a sequence has it from its second part. */
     boolean isOfPart;
-    /** The links before {@link #times}; empty if that was not called. */
+    /** The links as {@link #then} has stated them; empty unless they have been repeated or given claims since. */
     private List<Link<P>> unrepeated = List.of();
 
-    private int times = 1;
+    private OptionalInt times = OptionalInt.empty();
 
     /** @param reserve refuses a name that the specification has already */
     GoodPhases(String name, StackTraceElement where, int roundsPerPhase, Consumer<String> reserve) {
@@ -123,9 +124,10 @@ public final class GoodPhases<P> {
             throw new ProtocolException("termination \"" + this.name + "\" is extended at "
                     + ProtocolException.place(Spec.caller()) + ", after afterGoodRound; state all its rounds first");
         }
-        if (!unrepeated.isEmpty()) {
-            throw new ProtocolException("termination \"" + this.name + "\" is extended at "
-                    + ProtocolException.place(Spec.caller()) + ", after times(" + times + "); call times once, last");
+        if (times.isPresent()) {
+            throw new ProtocolException(
+                    "termination \"" + this.name + "\" is extended at " + ProtocolException.place(Spec.caller())
+                            + ", after times(" + times.getAsInt() + "); call times once, last");
         }
     }
 
@@ -153,7 +155,7 @@ public final class GoodPhases<P> {
                     + ": times(" + count + "); good rounds come from 1 to " + MOST_TIMES + " times");
         }
         unrepeated = links();
-        times = count;
+        times = OptionalInt.of(count);
         links.clear();
         links.addAll(GoodRoundRepetition.of(unrepeated, count, roundsPerPhase));
         List<String> reserved = unrepeated.stream().map(this::nameOf).toList();
@@ -162,12 +164,12 @@ public final class GoodPhases<P> {
     }
 
     /**
-     * The argument of {@link #times(int)}, or 1.
+     * The argument of {@link #times(int)}, if that was called.
      *
      * @hidden
      */
     @Internal
-    public int timesStated() {
+    public OptionalInt timesStated() {
         return times;
     }
 
@@ -182,7 +184,7 @@ public final class GoodPhases<P> {
     }
 
     /**
-     * A copy as it was before {@link #times(int)}.
+     * A copy as it was before {@link #times(int)} and {@link Spec#afterGoodRound}.
      *
      * @hidden
      */
@@ -231,7 +233,7 @@ public final class GoodPhases<P> {
                 round - 1,
                 new Link<>(links.get(round - 1).conditions(), numberedIfKnown(reached, round), claim, stated));
         copy.isOfPart = isOfPart;
-        copy.unrepeated = unrepeated;
+        copy.unrepeated = once().links();
         copy.times = times;
         isReplaced = true;
         return copy;

@@ -187,7 +187,7 @@ final class Explorations {
                 runs,
                 protocol.spec().terminations().stream()
                         .filter(phases -> selected.isEmpty() || selected.contains(phases.name()))
-                        .map(phases -> RepeatedGoodRounds.Finding.of(protocol, phases, begun(runs.options()), files))
+                        .map(phases -> RepeatedGoodRounds.Finding.of(runs, phases, begun(runs.options()), files))
                         .toList());
     }
 

@@ -8,6 +8,7 @@ import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.Trial;
@@ -36,9 +37,13 @@ record RepeatedGoodRounds(ExploredRuns runs, List<Finding> findings) implements 
      * @param replay the command for its lasso
      */
     record Finding(TerminationDiagnosis diagnosis, boolean isWhole, Optional<String> replay) {
-        static Finding of(Protocol<?> protocol, GoodPhases<?> phases, ExplorationOptions options, RunFiles files) {
+        static Finding of(ExploredRuns runs, GoodPhases<?> phases, ExplorationOptions options, RunFiles files) {
+            Protocol<?> protocol = runs.protocol();
             TerminationFindings findings = new TerminationFindings(phases);
             findings.search(protocol, limited(options));
+            if (runs.exploration() instanceof Exploration.Refuted refuted) {
+                refuted.counterexamples().forEach(it -> findings.addFalseClaim(it.claim()));
+            }
             TerminationDiagnosis diagnosis = findings.diagnosis(new Trial.None());
             return new Finding(
                     diagnosis,

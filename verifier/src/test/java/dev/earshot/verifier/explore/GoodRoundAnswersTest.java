@@ -53,6 +53,27 @@ class GoodRoundAnswersTest {
                                 "fixed",
                                 "if (in.has(rotating(0))) t = 1; if (t == 1 && in.has(id())) decide(0);",
                                 ends("when(PerRound.coordinatorHeardByAll(p -> p.rotating(0)))")),
+                        sketch(
+                                "alone",
+                                "",
+                                "spec.assume(\"alone\", g -> g.forAll(p -> g.heardCount(p) == 1 && g.heard(p, p)));"
+                                        + WHEN_NOT_EMPTY),
+                        sketch(
+                                "wide",
+                                "if (coin()) t++; if (coin()) x++; if (t < 0 || x < 0) decide(0); else if (in.isEmpty()) { t = 0; x = 0; }",
+                                "spec.termination(\"ends\").when(\"silence\", g -> g.forAll(p -> g.heardCount(p) == 0)).then(\"done\", Consensus.allDecided());"),
+                        sketch(
+                                "leader",
+                                "t = in.has(Pid.of(0)) && id().index() > 0 ? 0 : 1;",
+                                "spec.termination(\"ends\").when(PerRound.nonEmpty()).then(\"one\", g -> g.count(p -> p.t == 1) == 1);"),
+                        sketch(
+                                "toggles",
+                                "t = t == 0 ? 1 : 2;",
+                                "spec.termination(\"ends\").from(\"fresh\", g -> g.forAll(p -> p.t == 0)).then(\"one\", g -> g.forAll(p -> p.t == 1)).times(2);"),
+                        sketch(
+                                "stated once",
+                                "if (t == 1) decide(0); t = 1;",
+                                "spec.termination(\"ends\").then(\"done\", Consensus.allDecided()).times(1);"),
                         sketch("waits for all", "if (in.isComplete()) decide(0);", WHEN_NOT_EMPTY),
                         sketch(
                                 "from",
@@ -143,10 +164,40 @@ class GoodRoundAnswersTest {
     }
 
     @Test
+    void nor_has_one_that_is_gone_after_the_stated_number() {
+        assertThat(answer("toggles").evidence())
+                .containsExactly("for n=2, the goal can hold, and be false again after further good rounds");
+    }
+
+    @Test
+    void a_stated_number_is_changed_and_not_stated_twice() {
+        assertThat(answer("stated once").next()).hasValue("change times(1) to times(2)");
+    }
+
+    @Test
+    void nothing_is_said_of_a_stable_network_that_the_assumptions_forbid() {
+        TerminationDiagnosis answer = answer("alone");
+
+        assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
+        assertThat(answer.evidence())
+                .contains("for n=2, the assumptions forbid a round in which all processes hear each other");
+    }
+
+    @Test
+    void nor_of_one_whose_runs_the_budget_has_cut_short() {
+        assertThat(answer("wide").answer()).isEqualTo(Answer.UNDECIDED);
+    }
+
+    @Test
+    void a_crashed_leader_does_not_count_beside_the_live_one() {
+        assertThat(answer("leader").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
     void a_false_claim_on_the_way_is_told_from_a_missed_goal() {
         TerminationDiagnosis answer = answer("too strong");
 
         assertThat(answer.answer()).isEqualTo(Answer.ENOUGH);
-        assertThat(answer.next()).hasValue("replace the claim \"early\" by a bare then()");
+        assertThat(answer.next()).hasValue("drop \"early\"; a round may end with a bare then()");
     }
 }

@@ -87,7 +87,12 @@ final class Closure<P extends RoundProcess<?, ?>> {
         return roots;
     }
 
-    /** Whether all starts are. */
+    /** Whether there is such a start that is not at the goal already. */
+    boolean hasClosedAny() {
+        return roots.stream().anyMatch(root -> edges.targets(root).length > 0);
+    }
+
+    /** Whether all starts are closed. */
     boolean isComplete() {
         return !isCut;
     }

@@ -26,7 +26,7 @@ public record GoodRoundSearches(
         Optional<StableRuns> stable,
         Optional<String> stopped) {
     /**
-     * Searches the group of the options. Stated repetitions are ignored.
+     * Searches the group of the options.
      *
      * @param neverSuffice whether another group has shown that no number of repetitions suffices
      * @throws IllegalArgumentException if the protocol has no such termination, or the options break a constraint
@@ -35,13 +35,14 @@ public record GoodRoundSearches(
             Protocol<P> protocol, ExplorationOptions options, String termination, boolean neverSuffice) {
         Setup<P> setup = setup(protocol, options, termination);
         GoodPhases<P> phases = setup.terminations().get(0).once();
+        int stated = setup.terminations().get(0).timesStated().orElse(1);
         return new Searches<>(setup, Searches.facts(setup), true)
                 .toleratingCounters()
                 .walkedTowards(
                         phases,
                         plan -> plan.doubt().isPresent()
                                 ? stoppedFor(SearchSpace.DOUBTED + plan.doubt().get())
-                                : of(new Prefixes<>(plan, phases), neverSuffice),
+                                : of(new Prefixes<>(plan, phases), stated, neverSuffice),
                         GoodRoundSearches::stoppedFor);
     }
 
@@ -67,9 +68,10 @@ public record GoodRoundSearches(
         return setup;
     }
 
-    private static <P extends RoundProcess<?, ?>> GoodRoundSearches of(Prefixes<P> prefixes, boolean neverSuffice) {
+    private static <P extends RoundProcess<?, ?>> GoodRoundSearches of(
+            Prefixes<P> prefixes, int stated, boolean neverSuffice) {
         Optional<Repetitions> repetitions =
-                neverSuffice ? Optional.empty() : Optional.of(new RepetitionSearch<>(prefixes).run());
+                neverSuffice ? Optional.empty() : Optional.of(new RepetitionSearch<>(prefixes, stated).run());
         Optional<StableRuns> stable = repetitions.orElse(null) instanceof Repetitions.Enough
                 ? Optional.empty()
                 : Optional.of(new StableNetworkSearch<>(prefixes).run());

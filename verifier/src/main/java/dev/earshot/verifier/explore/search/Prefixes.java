@@ -1,9 +1,11 @@
 package dev.earshot.verifier.explore.search;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.explore.claims.ClaimChecks;
 import dev.earshot.verifier.explore.claims.Findings;
@@ -130,11 +132,21 @@ final class Prefixes<P extends RoundProcess<?, ?>> {
         return holds(phases.links().size() - 1, state);
     }
 
-    /** Whether the claim of a good round holds. Its code may throw in states that the author did not mean it for. */
+    /** Whether the goal holds of these processes, if it says nothing of the others. */
+    boolean isGoalAmong(PidSet live, int[] state) {
+        GoodPhases.Link<P> goal = phases.links().get(phases.links().size() - 1);
+        return holds(goal, all -> goal.claim().holds(new LiveProcesses<>(all, live)), state);
+    }
+
+    /** Whether the claim of a good round holds. */
     boolean holds(int link, int[] state) {
-        GoodPhases.Link<P> it = phases.links().get(link);
+        return holds(phases.links().get(link), phases.links().get(link).claim(), state);
+    }
+
+    /** The code of a claim may throw in states that the author did not mean it for. */
+    private boolean holds(GoodPhases.Link<P> link, StateClaim<P> claim, int[] state) {
         try {
-            return checks.holds(it.reached(), it.where(), it.claim(), state);
+            return checks.holds(link.reached(), link.where(), claim, state);
         } catch (ProtocolException e) {
             return false;
         }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph.Network {
     private final Prefixes<P> prefixes;
+    private final int stated;
     private final List<GoodPhases.Link<P>> links;
 
     /** By position. The good rounds begin with a phase each time, so the rest of their last phase is arbitrary. */
@@ -33,8 +34,10 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
     private final Closure<P> closure;
     private final Map<Integer, int[]> beyondGoal = new HashMap<>();
 
-    RepetitionSearch(Prefixes<P> prefixes) {
+    /** @param stated how often the claim lets them come */
+    RepetitionSearch(Prefixes<P> prefixes, int stated) {
         this.prefixes = prefixes;
+        this.stated = stated;
         this.links = prefixes.phases.links();
         int perPhase = prefixes.plan.rounds().perPhase();
         this.hearings = IntStream.range(0, (links.size() + perPhase - 1) / perPhase * perPhase)
@@ -54,6 +57,9 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
     }
 
     Repetitions run() {
+        if (prefixes.starts().length == 0 && prefixes.areAll()) {
+            return new Repetitions.Unknown("no run reaches a state in which the good rounds may begin");
+        }
         while (closure.grow()) {
             Graph whole = closure.whole();
             Optional<List<Graph.Edge>> cycle = closure.cycle(whole, whole.components(), any -> true);
@@ -72,6 +78,7 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
         int states = closure.graph.size();
         long steps = closure.graph.steps();
         BitSet level = closure.roots();
+        int least = 0;
         for (int times = 1; times <= GoodPhases.mostTimes(); times++) {
             List<String> broken = new ArrayList<>();
             for (int position = 0; position < period(); position++) {
@@ -91,8 +98,15 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
                 }
                 if (position < links.size() && !holdsOfAll(position, level)) {
                     broken.add(links.get(position).reached());
+                    if (position == links.size() - 1 && least > 0) {
+                        return new Repetitions.Unknown(
+                                "the goal can hold, and be false again after further good rounds");
+                    }
                 } else if (position == links.size() - 1) {
-                    return new Repetitions.Enough(times, broken, closure.isComplete());
+                    least = least == 0 ? times : least;
+                    if (times >= stated) {
+                        return new Repetitions.Enough(least, broken, closure.isComplete());
+                    }
                 }
             }
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public sealed interface Repetitions {
     /**
-     * The goal holds if they come so often, and a run misses it for each smaller number.
+     * The goal holds if they come so often, or more often up to the stated number. A run misses it for each smaller one.
      *
      * @param falseClaims the claims of earlier good rounds that can still be false the last time
      * @param isOfAllStarts whether the budget sufficed for every start that was reached

@@ -42,6 +42,9 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
     private final HeardOfAssignments<P> assumed;
     private final List<HeardOfAssignments<P>> goodRounds;
 
+    /** Whether the assumptions have forbidden a round in which all hear each other. */
+    private boolean isForbidden;
+
     /** Everybody hears exactly these processes. */
     private final class Stable implements RoundGraph.Network {
         private final int live;
@@ -56,7 +59,10 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
 
         @Override
         public List<Product> hearing(int[] state, int position) {
-            return allows(assumed.of(state), live) ? hearing : List.of();
+            boolean isAllowed = allows(assumed.of(state), live);
+            // where processes have crashed already, another set of live ones stands for the state
+            isForbidden |= !isAllowed && live == everybody && plan.layout().aliveOf(state) == everybody;
+            return isAllowed ? hearing : List.of();
         }
 
         /** As when the algorithm runs, a crashed process has its turns too. */
@@ -69,19 +75,26 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                     || layout.coordinatorOf(to) == (layout.coordinatorOf(from) + 1) % n;
         }
 
-        /** Whether the goal holds, or would if each crashed process were like a live one. */
+        /**
+         * Whether the goal holds, or would but for the crashed processes. A goal such as "one leads" needs them left out, and
+         * "n have decided" needs them to be like a live one.
+         */
         boolean isGoal(int[] state) {
-            if (prefixes.isGoal(state)) {
-                return true;
-            }
-            int[] ofLive = state.clone();
+            return prefixes.isGoal(state)
+                    || (live != everybody
+                            && (prefixes.isGoalAmong(PidSet.ofBits(live), state)
+                                    || prefixes.isGoal(withStandIns(state))));
+        }
+
+        private int[] withStandIns(int[] state) {
+            int[] replaced = state.clone();
             int locals = plan.layout().locals();
             for (int p = 0; p < n; p++) {
                 if ((live >>> p & 1) == 0) {
-                    ofLive[locals + p] = state[locals + Integer.numberOfTrailingZeros(live)];
+                    replaced[locals + p] = state[locals + Integer.numberOfTrailingZeros(live)];
                 }
             }
-            return live != everybody && prefixes.isGoal(ofLive);
+            return replaced;
         }
     }
 
@@ -103,6 +116,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         Optional<String> unknown = Optional.empty();
         boolean needsLuck = false;
         boolean isOfAllStarts = true;
+        boolean isOfSomeStart = true;
         for (int live : liveSets()) {
             Stable network = new Stable(live);
             Closure<P> closure = new Closure<>(prefixes, network, network::isGoal);
@@ -132,10 +146,15 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
             }
             unknown = unknown.or(closure::endless);
             isOfAllStarts &= closure.isComplete();
+            isOfSomeStart &= closure.isComplete() || closure.hasClosedAny();
         }
-        return unknown.isPresent()
-                ? new StableRuns.Unknown(unknown.get())
-                : new StableRuns.End(needsLuck, isOfAllStarts);
+        if (isForbidden) {
+            return new StableRuns.Unknown("the assumptions forbid a round in which all processes hear each other");
+        }
+        if (unknown.isPresent()) {
+            return new StableRuns.Unknown(unknown.get());
+        }
+        return isOfSomeStart ? new StableRuns.End(needsLuck, isOfAllStarts) : new StableRuns.OutOfBudget();
     }
 
     /** All processes, and then the smaller sets with which each good round is possible in some reachable state. */

@@ -23,6 +23,9 @@ public sealed interface StableRuns {
      */
     record Block(Trace lasso, PidSet crashed, boolean needsCrash) implements StableRuns {}
 
-    /** Neither was found, for this reason. */
+    /** The budget has ended the search before it had followed any start to the goal. */
+    record OutOfBudget() implements StableRuns {}
+
+    /** Neither can be said, for this reason. */
     record Unknown(String why) implements StableRuns {}
 }

@@ -17,6 +17,10 @@ final class SearchedGroups {
         whole.removeAll(partial);
     }
 
+    boolean isEmpty() {
+        return whole.isEmpty() && partial.isEmpty();
+    }
+
     boolean areWhole() {
         return partial.isEmpty();
     }

@@ -21,6 +21,8 @@ import java.util.Set;
  * that blocks, then a lasso of good rounds, then the largest number of repetitions.
  */
 public final class TerminationFindings {
+    private static final String OUT_OF_BUDGET = "the budget ran out";
+
     private final GoodPhases<?> phases;
     private final TerminationWording wording;
     private final SearchedGroups repeated = new SearchedGroups();
@@ -35,6 +37,7 @@ public final class TerminationFindings {
     private Optional<Trace> never = Optional.empty();
     private Optional<StableRuns.Block> block = Optional.empty();
     private boolean needsLuck;
+    private boolean mayBeTold;
 
     /** Why a group may need more than any number of repetitions. */
     private Optional<String> doubtOfRepetitions = Optional.empty();
@@ -60,6 +63,10 @@ public final class TerminationFindings {
     public <P extends RoundProcess<?, ?>> void search(Protocol<P> protocol, ExplorationOptions options) {
         GoodRoundSearches found = GoodRoundSearches.of(protocol, options, phases.name(), never.isPresent());
         boolean isWhole = found.hasEveryState() && Explorer.triesEveryLie(protocol, options);
+        mayBeTold |= protocol.telling().mightHappen()
+                && protocol.spec().terminations().stream()
+                        .anyMatch(it -> it.name().equals(phases.name())
+                                && protocol.telling().results().goal(it).isPresent());
         found.repetitions().ifPresent(it -> add(it, options.n(), isWhole));
         found.stable().ifPresent(it -> add(it, options.n(), isWhole));
         found.stopped().ifPresent(why -> skipped = Optional.of(why));
@@ -75,7 +82,7 @@ public final class TerminationFindings {
         } else if (found instanceof Repetitions.Unknown unknown) {
             doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
         } else {
-            skipped = Optional.of("the budget ran out");
+            skipped = Optional.of(OUT_OF_BUDGET);
         }
     }
 
@@ -87,6 +94,8 @@ public final class TerminationFindings {
             block = Optional.of(blocked);
         } else if (found instanceof StableRuns.Unknown unknown) {
             doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
+        } else {
+            skipped = Optional.of(OUT_OF_BUDGET);
         }
     }
 
@@ -99,18 +108,22 @@ public final class TerminationFindings {
 
     /** Takes in a run that refutes the claim as it is stated. It may be of a group that is too large to search. */
     public void addRefutation(Trace run) {
-        List<? extends GoodPhases.Link<?>> links = phases.links();
         String broken = run.violation().orElseThrow().claim();
-        for (GoodPhases.Link<?> link : links) {
-            if (!broken.equals(phases.name() + ": " + link.reached())) {
-                continue;
-            }
-            if (link.equals(links.get(links.size() - 1))) {
-                atLeast(phases.timesStated() + 1, run.schedule().n());
-            } else {
-                falseClaims.add(link.reached());
-            }
+        if (isNamed(phases.links().get(phases.links().size() - 1), broken)) {
+            atLeast(phases.timesStated().orElse(1) + 1, run.schedule().n());
         }
+        addFalseClaim(broken);
+    }
+
+    /** Takes in the name of a refuted claim, if it is that of a good round before the last. */
+    public void addFalseClaim(String name) {
+        phases.links().subList(0, phases.links().size() - 1).stream()
+                .filter(link -> isNamed(link, name))
+                .forEach(link -> falseClaims.add(link.reached()));
+    }
+
+    private boolean isNamed(GoodPhases.Link<?> link, String name) {
+        return name.equals(phases.name() + ": " + link.reached());
     }
 
     /** Whether no further group can change the answer. */
@@ -140,8 +153,8 @@ public final class TerminationFindings {
             return wording.blocks(block.get());
         }
         if (never.isPresent()) {
-            return doubtOfStableRuns.isPresent()
-                    ? wording.never(never.get(), doubtOfStableRuns.get())
+            return doubtOfStableRuns.isPresent() || stable.isEmpty()
+                    ? wording.never(never.get(), doubtOfStableRuns.orElse(OUT_OF_BUDGET))
                     : wording.tooWeak(never.get(), stable, needsLuck);
         }
         if (trial instanceof Trial.Refuted refuted) {
@@ -156,10 +169,10 @@ public final class TerminationFindings {
         if (!repeated.isWhole(neededAmong) && !(trial instanceof Trial.Proved)) {
             return wording.undecided(
                     times == 1
-                            ? skipped.orElse("the budget ran out")
+                            ? skipped.orElse(OUT_OF_BUDGET)
                             : "at least " + times + " times are needed for n=" + neededAmong
                                     + ", where the budget ran out");
         }
-        return wording.enough(times, neededAmong, falseClaims(), repeated, trial);
+        return wording.enough(times, neededAmong, falseClaims(), repeated, trial, mayBeTold);
     }
 }

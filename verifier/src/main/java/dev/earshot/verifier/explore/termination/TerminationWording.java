@@ -29,10 +29,18 @@ public final class TerminationWording {
         this.phases = phases;
     }
 
-    /** @param tooFewAmong the size of a group in which one time less is too few */
+    /**
+     * @param tooFewAmong the size of a group in which one time less is too few
+     * @param mayBeTold whether a told result could break the goal
+     */
     TerminationDiagnosis enough(
-            int times, int tooFewAmong, List<String> falseClaims, SearchedGroups searched, Trial trial) {
-        boolean areTooFew = times > phases.timesStated();
+            int times,
+            int tooFewAmong,
+            List<String> falseClaims,
+            SearchedGroups searched,
+            Trial trial,
+            boolean mayBeTold) {
+        boolean areTooFew = times > phases.timesStated().orElse(1);
         List<String> evidence = new ArrayList<>();
         if (times > 1) {
             evidence.add((times == 2 ? "once is" : (times - 1) + " times are") + " too few for n=" + tooFewAmong);
@@ -44,18 +52,21 @@ public final class TerminationWording {
                         : often
                                 + searched.text()
                                 + (trial instanceof Trial.Open ? "; that is not proved for all n" : ""));
+        if (mayBeTold && !(trial instanceof Trial.Proved)) {
+            evidence.add("that is about the results that processes compute; a told result may still break the goal");
+        }
         List<String> edits = new ArrayList<>();
         if (areTooFew) {
             edits.add(
-                    phases.timesStated() == 1
+                    phases.timesStated().isEmpty()
                             ? "append .times(" + times + ") to the termination at "
                                     + ProtocolException.place(goal().where())
-                            : "change times(" + phases.timesStated() + ") to times(" + times + ")");
+                            : "change times(" + phases.timesStated().getAsInt() + ") to times(" + times + ")");
         }
         if (!falseClaims.isEmpty()) {
             String names = falseClaims.stream().map(it -> '"' + it + '"').collect(Collectors.joining(", "));
             evidence.add(names + " can be false on the way");
-            edits.add("replace the claim" + (falseClaims.size() == 1 ? " " : "s ") + names + " by a bare then()");
+            edits.add("drop " + names + "; a round may end with a bare then()");
         }
         return new TerminationDiagnosis(
                 phases.name(),
@@ -92,7 +103,7 @@ public final class TerminationWording {
                         Answer.TOO_WEAK,
                         "the good rounds never suffice, but a stable network does",
                         List.of(ofGoodRounds(lasso), ofStable),
-                        "the conditions are too weak; add a when(…) that rules out a loss in the loop",
+                        "the conditions are too weak; add a when(…) that the loop does not satisfy",
                         lasso,
                         PidSet.empty());
     }
@@ -103,7 +114,7 @@ public final class TerminationWording {
                 Answer.UNDECIDED,
                 "the good rounds never suffice; it is not known whether a stable network does",
                 List.of(ofGoodRounds(lasso), why),
-                "add a when(…) that rules out a loss in the loop; if there is none, fix the algorithm",
+                "add a when(…) that the loop does not satisfy; if there is none, fix the algorithm",
                 lasso,
                 PidSet.empty());
     }
@@ -140,7 +151,7 @@ public final class TerminationWording {
                                 : " after " + names(crashed) + (crashed.size() == 1 ? " has" : " have") + " crashed"),
                 evidence,
                 crashed.isEmpty()
-                        ? "fix the algorithm; no condition on the network helps"
+                        ? "fix the algorithm, which misses the goal although no message of the loop is lost"
                         : "fix the algorithm; if it need not survive so many crashes, the conditions are too weak, and must"
                                 + " ask for more processes",
                 lasso,
