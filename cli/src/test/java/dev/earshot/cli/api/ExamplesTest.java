@@ -188,6 +188,18 @@ class ExamplesTest {
     }
 
     @Test
+    void good_rounds_come_several_times() {
+        Protocol<HalfRule> protocol = Protocol.of(HalfRule::new, spec -> {
+            spec.termination("all decide")
+                    .when(PerRound.uniformMoreThan(2, 3))
+                    .then("all have decided", Consensus.allDecided())
+                    .times(2);
+        });
+
+        assertThat(protocol.spec().terminations().get(0).links()).hasSize(2);
+    }
+
+    @Test
     void a_good_round_gets_its_claim_later() {
         Protocol<HalfRule> protocol = Protocol.of(HalfRule::new, spec -> {
             spec.termination("ends").when(PerRound.complete()).then().then("all have decided", Consensus.allDecided());
