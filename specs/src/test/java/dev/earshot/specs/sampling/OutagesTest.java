@@ -89,7 +89,7 @@ class OutagesTest {
         Protocol<Suspecting> protocol =
                 Protocol.of(Suspecting::new, spec -> spec.assume("a short life", g -> g.forAll(p -> p.age < 20)));
 
-        Sample sample = withOutages(protocol, 2 * Sampler.roundsWithOutages());
+        Sample sample = withOutages(protocol, 2L * Sampler.roundsWithOutages());
 
         assertThat(sample.failure()).isEmpty();
         assertThat(sample.rounds()).isEqualTo(2 * 20);

@@ -91,7 +91,7 @@ public final class OutageRuns<P extends RoundProcess<?, ?>> {
 
     /** Makes a few runs, and gives the number of rounds that they count as. */
     private long sample(Protocol<P> instance, int n, long roundsLeft) {
-        long rounds = Math.min(roundsLeft, RUNS_PER_DRAW * Sampler.roundsWithOutages());
+        long rounds = Math.min(roundsLeft, (long) RUNS_PER_DRAW * Sampler.roundsWithOutages());
         Set<String> others = new HashSet<>();
         instance.spec().claims().forEach(claim -> others.add(claim.name()));
         instance.spec().terminations().forEach(phases -> others.add(phases.name()));

@@ -96,10 +96,11 @@ class TerminationDiagnosesTest {
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(verdict(report, "ends")).isInstanceOf(Verdict.Refuted.class);
         assertThat(verdict(report, "agreement")).isInstanceOf(Verdict.Proved.class);
-        assertThat(Reports.of(List.of(report)).render(Format.TEXT))
-                .contains("TERMINATION  Cautious.ends: the good rounds suffice if they come 2 times\n"
-                        + "  once is too few for n=1\n"
-                        + "  it is proved that 2 times suffice for all n\n");
+        assertThat(Reports.of(List.of(report)).render(Format.TEXT)).contains("""
+                        TERMINATION  Cautious.ends: the good rounds suffice if they come 2 times
+                          once is too few for n=1
+                          it is proved that 2 times suffice for all n
+                        """);
         assertThat(Reports.of(List.of(report)).render(Format.JSON))
                 .containsPattern("(?s)\"answer\" ?: \"too_few\".*\"times\" ?: 2,\\s+\"proved\" ?: true");
         assertThat(Reports.of(List.of(report)).render(Format.HTML))
