@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +96,22 @@ class ProjectLibrariesTest {
         String file = "target/earshot/sample-Two-x-is-1.itf.json";
         assertThat(sample(project, "Two").out()).contains(" replay " + file + "\n");
         assertThat(Ran.in(project, "replay", file).out()).endsWith(" same=true\n");
+    }
+
+    @Tag("medium")
+    @Test
+    void the_installed_command_names_a_missing_library_and_not_the_build_file() throws IOException {
+        sample(project, "One");
+        forget_the_script();
+        Files.setLastModifiedTime(
+                project.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
+        Files.move(folder.resolve("library-one"), folder.resolve("gone"));
+        Files.move(folder.resolve("library-two"), folder.resolve("also gone"));
+
+        Ran ran = sample(project, "One");
+
+        assertExit(3, ran);
+        assertThat(ran.err()).contains("library-one/classes' is missing").doesNotContain("has changed");
     }
 
     @Tag("medium")

@@ -64,6 +64,12 @@ final class ProjectClassCheck {
             passed.add(comparison);
             return Optional.empty();
         }
+        Optional<Path> missing = ProjectLibraries.of(now).missing();
+        if (uncompiled.isEmpty() && missing.isPresent()) {
+            return Optional.of("the project's library " + quoted(missing.get())
+                    + " is missing, so its classes cannot be compared with its sources; run ./earshot in the project,"
+                    + " which asks the build for the libraries again");
+        }
         Path cause = Stream.of(uncompiled, ages.changedInputs(), changed)
                 .flatMap(List::stream)
                 .min((one, other) -> Boolean.compare(named.contains(one), named.contains(other)))

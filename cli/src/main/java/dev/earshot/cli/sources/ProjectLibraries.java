@@ -86,7 +86,12 @@ public final class ProjectLibraries {
 
     /** Whether the present build was asked, and the libraries that it named are still there. */
     boolean isCurrent() {
-        return isKnown && recorded().allMatch(Files::exists);
+        return isKnown && missing().isEmpty();
+    }
+
+    /** A library that the build has named, and that is no longer there. */
+    Optional<Path> missing() {
+        return recorded().filter(library -> !Files.exists(library)).findFirst();
     }
 
     /** False if the build is known to leave out the module with this folder of classes. */
