@@ -136,8 +136,8 @@ class PastedTest {
     }
 
     @Test
-    void a_hidden_parameter_is_not_named() throws Exception {
+    void a_hidden_parameter_is_named_with_the_field_to_open() throws Exception {
         assertThat(String.join("", inferred("if (c > limit()) bad = true; if (in.size() > 1 && c < limit()) c++;")))
-                .doesNotContain("p.k");
+                .contains("p.c <= p.k", "// to paste this, make Base.k accessible");
     }
 }
