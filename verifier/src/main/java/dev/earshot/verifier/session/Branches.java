@@ -5,6 +5,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
@@ -126,10 +127,13 @@ public final class Branches {
         List<Labelled> state = premises.receiving(round.index());
         List<Labelled> there = new ArrayList<>(state);
         there.add(new Labelled(name, branch.somewhere()));
+        Sequent never = new Sequent(name, there, new Labelled("never", Literal.FALSE));
+        ModelQuery model =
+                prover.query("model").integers(ModelQuery.Integers.SMALL_FIRST).use(ModelQuery.Use.WITNESS);
         int none = groups.least() - 1;
         long effort = 0;
         for (int n = groups.least(); n <= largest && effort < BUDGET; n++) {
-            SearchResult search = prover.anyModel(name, there, n);
+            SearchResult search = prover.search(never, model.among(n)).last();
             effort += search.effort();
             if (search instanceof SearchResult.Found) {
                 return Optional.empty();
@@ -138,7 +142,6 @@ public final class Branches {
                 none = n;
             }
         }
-        Sequent never = new Sequent(name, there, new Labelled("never", Literal.FALSE));
         // where the groups were too hard to search, little says that the branch is dead, and proofs are costly too
         Outcome proof = effort < BUDGET || none == largest ? prover.proveForAll(never) : prover.glance(never);
         return Optional.of(new Obstacle(index, proof instanceof Outcome.Proved, none));

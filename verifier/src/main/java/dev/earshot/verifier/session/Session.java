@@ -3,6 +3,7 @@ package dev.earshot.verifier.session;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
@@ -11,11 +12,13 @@ import dev.earshot.verifier.obligation.ComposedObligations;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
+import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.transition.RoundSystem;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
@@ -313,8 +316,12 @@ public final class Session {
 
     private boolean isContradictory(List<Labelled> premises) {
         // a witness costs far less than failing to prove a contradiction
-        return !prover.hasWitnessWithinBounds(premises, groups.least())
-                && prover.contradictory("premises", withFirstProcesses(premises));
+        Sequent never = new Sequent("premises", premises, new Labelled("never", Literal.FALSE));
+        ModelQuery witness =
+                prover.query("witness").among(groups.least()).brief().integers(ModelQuery.Integers.SMALL);
+        boolean hasWitness = LargeConstantSubstitutes.withoutFarBounds(never).isPresent()
+                && prover.search(never, witness).refuted().isPresent();
+        return !hasWitness && prover.contradictory("premises", withFirstProcesses(premises));
     }
 
     private Possibility findPossible(List<Labelled> premises) {

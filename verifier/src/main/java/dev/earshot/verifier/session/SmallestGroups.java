@@ -3,10 +3,12 @@ package dev.earshot.verifier.session;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -65,7 +67,7 @@ public record SmallestGroups(List<Integer> allowed) {
     /** Whether a structure of one of these groups satisfies the premises. */
     boolean witnessed(Prover prover, List<Labelled> premises) {
         for (int n : allowed) {
-            if (n <= SEARCHED && prover.hasWitness(premises, n)) {
+            if (n <= SEARCHED && hasWitness(prover, premises, n)) {
                 return true;
             }
         }
@@ -73,8 +75,17 @@ public record SmallestGroups(List<Integer> allowed) {
             return false;
         }
         int larger = Math.max(least(), SEARCHED + 1);
-        return prover.hasWitness(hearing(premises, Literal.TRUE), larger)
-                || prover.hasWitness(hearing(premises, Literal.FALSE), larger);
+        return hasWitness(prover, hearing(premises, Literal.TRUE), larger)
+                || hasWitness(prover, hearing(premises, Literal.FALSE), larger);
+    }
+
+    private static boolean hasWitness(Prover prover, List<Labelled> premises, int n) {
+        Sequent never = new Sequent("premises", premises, new Labelled("never", Literal.FALSE));
+        ModelQuery witness = prover.query("witness")
+                .among(n)
+                .integers(ModelQuery.Integers.SMALL_FIRST)
+                .use(ModelQuery.Use.WITNESS);
+        return prover.search(never, witness).refuted().isPresent();
     }
 
     private static List<Labelled> hearing(List<Labelled> premises, Term heard) {

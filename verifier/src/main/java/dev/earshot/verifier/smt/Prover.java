@@ -6,14 +6,12 @@ import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.smt.strategy.ProofStrategy.CaseSplitting;
@@ -47,14 +45,12 @@ public final class Prover {
     /** How much larger groups are searched where the hypotheses exclude the smaller ones. */
     private static final int FURTHER = 2;
 
-    /** A search that gives up after this fraction of the budget was too hard, and has not only skipped large integers. */
-    private static final int COSTLY = 40;
-
     private final Settings settings;
     private final Z3 z3;
     private final GuidedSolver guided;
     private final FiniteSolver finite;
     private final AttemptTrace attempts;
+    private final ModelSearch models;
     private volatile Runnable beforeLong = () -> {};
 
     /**
@@ -81,6 +77,7 @@ public final class Prover {
         this.guided = new GuidedSolver(z3);
         this.finite = new FiniteSolver(z3);
         this.attempts = attempts.cancelledBy(z3::isCancelled);
+        this.models = new ModelSearch(finite, this.attempts);
     }
 
     /**
@@ -94,12 +91,29 @@ public final class Prover {
         return attempts;
     }
 
-    private SearchResult traced(String name, String subject, int n, SearchResult search) {
-        Attempt.Result result = search instanceof SearchResult.Found
-                ? Attempt.Result.FOUND
-                : search instanceof SearchResult.None ? Attempt.Result.NONE : Attempt.Result.EXHAUSTED;
-        attempts.add(Attempt.Kind.SEARCH, "groups/" + name, subject + ", n=" + n, result, search.effort());
-        return search;
+    /**
+     * The usual query for a small model: one process, the budget of the settings, all integers, and a model that is shown.
+     *
+     * @param name what the attempts file calls its searches, after {@code groups/}
+     * @hidden
+     */
+    @Internal
+    public ModelQuery query(String name) {
+        return new ModelQuery(name, settings);
+    }
+
+    /**
+     * Searches the query's groups for a counterexample to the sequent.
+     *
+     * @hidden
+     */
+    @Internal
+    public SmallGroups search(Sequent sequent, ModelQuery query) {
+        return models.into(new SmallGroups(sequent, query.sizes.least()), query);
+    }
+
+    ModelSearch models() {
+        return models;
     }
 
     /**
@@ -149,142 +163,14 @@ public final class Prover {
     public List<SmallGroups> searched(List<Sequent> alike, int least) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
-        for (int n = least; n <= largestChecked(least); n++) {
+        for (int n = least; n <= largestChecked(settings, least); n++) {
             search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n);
         }
         return all;
     }
 
-    /**
-     * The same for sequents that have proofs. Every group is searched for all of them together. The effort multiplies with
-     * each process, so after a group that is too hard the larger ones get a brief look. With collections they get none, since
-     * writing the formulas out is then most of the cost.
-     *
-     * @hidden
-     */
-    @Internal
-    public List<SmallGroups> searchedAfterProofs(List<Sequent> alike, int least) {
-        List<SmallGroups> all =
-                alike.stream().map(each -> new SmallGroups(each, least)).toList();
-        // a goal with a large constant would cut the search for the others short
-        all.stream().collect(Collectors.partitioningBy(Prover::hasLargeGoal)).values().stream()
-                .filter(part -> !part.isEmpty())
-                .forEach(part -> searchProved(part, least));
-        return all;
-    }
-
-    private static boolean hasLargeGoal(SmallGroups small) {
-        return !LargeConstantSubstitutes.of(
-                        new Sequent("goal", List.of(), small.sequent().goal()))
-                .isEmpty();
-    }
-
-    private void searchProved(List<SmallGroups> all, int least) {
-        Sequent together = together(all);
-        boolean isCostly = false;
-        for (int n = least; n <= largestChecked(least); n++) {
-            long units = isCostly ? brief() : settings.finite().perCheck();
-            SearchResult search = isCostly && FiniteSolver.hasKeys(together)
-                    ? new SearchResult.GaveUp("a smaller group was too costly", 0)
-                    : finite.takingAnyStructure().refuteProved(together, n, units, Math.max(1, units / BRIEF));
-            traced("small-together", together.name() + " and " + (all.size() - 1) + " more", n, search);
-            if (search instanceof SearchResult.Found found) {
-                all.forEach(each -> overrule(each, found));
-                return;
-            }
-            for (SmallGroups each : all) {
-                each.spend(search.effort() / all.size());
-                each.found(n, search);
-            }
-            isCostly |= search instanceof SearchResult.GaveUp && search.effort() > units / COSTLY;
-        }
-    }
-
-    /** A sequent that the common counterexample refutes keeps it. The others are searched on their own. */
-    private void overrule(SmallGroups small, SearchResult.Found common) {
-        if (ProofSearch.isSeen(Terms.not(small.sequent().goal().formula()), common.structure())) {
-            small.found(common.structure().n(), common);
-        }
-        screen(small);
-    }
-
-    private static Sequent together(List<SmallGroups> alike) {
-        List<Term> goals =
-                alike.stream().map(each -> each.sequent().goal().formula()).toList();
-        return alike.get(0).sequent().withGoal("all of " + goals.size(), Terms.and(goals));
-    }
-
-    /**
-     * The same for one sequent whose counterexample is not shown, so that the cheapest will do.
-     *
-     * @hidden
-     */
-    @Internal
-    public SmallGroups screened(Sequent sequent, int least) {
-        SmallGroups small = new SmallGroups(sequent, least);
-        screen(small);
-        return small;
-    }
-
-    private void screen(SmallGroups small) {
-        while (small.next() <= largestChecked(small.least()) && small.refuted().isEmpty()) {
-            searchAlone(
-                    finite.takingAnyStructure(),
-                    small,
-                    small.next(),
-                    settings.finite().perCheck());
-        }
-    }
-
-    /**
-     * The same for a sequent that inference has proved, after searching small groups itself. Each group gets a part of
-     * the effort, and none is searched after one that takes more.
-     *
-     * @hidden
-     */
-    @Internal
-    public SmallGroups screenedAgain(Sequent sequent, int least) {
-        SmallGroups small = new SmallGroups(sequent, least);
-        long units = settings.finite().perCheck() / LOOK;
-        for (int n = least; n <= largestChecked(least); n++) {
-            SearchResult search = traced(
-                    "small-again",
-                    sequent.name(),
-                    n,
-                    finite.refuteLikelyValid(sequent, n, units, Math.max(1, units / BRIEF)));
-            small.spend(search.effort());
-            small.found(n, search);
-            if (search instanceof SearchResult.Found || FiniteSolver.isHard(search, units)) {
-                break;
-            }
-        }
-        return small;
-    }
-
-    /**
-     * The same for a sequent that has resisted a short proof, and so is probably false. A guard against an overflow does not
-     * hinder this search, since it tries small integers first. After a hard group, the larger ones get a brief look.
-     *
-     * @param isShown false if the cheapest counterexample will do
-     * @hidden
-     */
-    @Internal
-    public SmallGroups suspected(Sequent sequent, int least, boolean isShown) {
-        SmallGroups small = new SmallGroups(sequent, least);
-        FiniteSolver solver = isShown ? finite : finite.takingAnyStructure();
-        long units = settings.finite().perCheck();
-        for (int n = least; n <= largestChecked(least) && small.refuted().isEmpty(); n++) {
-            SearchResult search =
-                    traced("small", sequent.name(), n, solver.refuteAmongSmallFirst(sequent, n, units, brief()));
-            small.spend(search.effort());
-            small.found(n, search);
-            units = FiniteSolver.isHard(search, units) ? brief() : units;
-        }
-        return small;
-    }
-
-    private int largestChecked(int least) {
-        return Math.max(settings.nCheck(), nearest(least));
+    static int largestChecked(Settings settings, int least) {
+        return Math.max(settings.nCheck(), nearest(settings, least));
     }
 
     /**
@@ -295,9 +181,9 @@ public final class Prover {
         long units = settings.finite().perCheck();
         List<SmallGroups> open = alike;
         while (open.size() > 1) {
-            Sequent together = together(open);
+            Sequent together = SmallGroups.together(open);
             SearchResult search = finite.refuteLikelyValid(together, n, units, brief());
-            traced("small-together", together.name() + " and " + (open.size() - 1) + " more", n, search);
+            models.recorded("small-together", together.name(), n, search);
             long share = search.effort() / open.size();
             open.forEach(each -> each.spend(share));
             if (search instanceof SearchResult.None) {
@@ -323,14 +209,7 @@ public final class Prover {
     }
 
     private void searchAlone(SmallGroups small, int n, long units) {
-        searchAlone(finite, small, n, units);
-    }
-
-    private void searchAlone(FiniteSolver solver, SmallGroups small, int n, long units) {
-        SearchResult search = traced(
-                "small", small.sequent().name(), n, solver.refuteLikelyValid(small.sequent(), n, units, brief()));
-        small.spend(search.effort());
-        small.found(n, search);
+        models.into(small, query("small").among(n).units(units).retry(brief()));
     }
 
     /** Lets this run whenever the short attempts at a proof have failed, on the thread that goes on to the long ones. */
@@ -339,7 +218,7 @@ public final class Prover {
     }
 
     /** The least group, if it can be searched at all. */
-    private int nearest(int least) {
+    private static int nearest(Settings settings, int least) {
         return least <= settings.nMax() + FURTHER ? least : 0;
     }
 
@@ -435,10 +314,10 @@ public final class Prover {
      *     left for later
      */
     private boolean isRefutedFurther(SmallGroups small, int fraction) {
-        for (int n = small.next(); n <= Math.max(settings.nMax(), nearest(small.least())); n++) {
+        for (int n = small.next(); n <= Math.max(settings.nMax(), nearest(settings, small.least())); n++) {
             SearchResult search = finite.refuteLikelyValid(
                     small.sequent(), n, settings.finite().perCheck() / fraction);
-            traced("larger", small.sequent().name(), n, search);
+            models.recorded("larger", small.sequent().name(), n, search);
             small.spend(search.effort());
             if (search instanceof SearchResult.GaveUp && fraction == BRIEF) {
                 return false;
@@ -500,7 +379,7 @@ public final class Prover {
 
     /** Searches for a structure of n processes in which the hypotheses hold and the goal does not. */
     public SearchResult refute(Sequent sequent, int n) {
-        return traced(
+        return models.recorded(
                 "counterexample",
                 sequent.name(),
                 n,
@@ -508,79 +387,15 @@ public final class Prover {
     }
 
     /**
-     * The same for a structure that only illustrates an open goal. If large numbers are only bounds, as in a guard against
-     * an overflow, no integer near them is tried.
-     *
-     * @hidden
-     */
-    @Internal
-    public SearchResult illustrate(Sequent sequent, int n) {
-        return finite.refuteWithinBounds(sequent, n, settings.finite().perCheck())
-                .map(search -> traced("illustration", sequent.name(), n, search))
-                .orElseGet(() -> refute(sequent, n));
-    }
-
-    /**
-     * Searches at length for a counterexample that is not expected, among small integers alone. Unlike the bounded check, this
-     * can finish beside a guard against an overflow.
-     *
-     * @hidden
-     */
-    @Internal
-    public SearchResult refuteAmongSmallIntegers(Sequent sequent, int n, long units) {
-        Sequent small = LargeConstantSubstitutes.withoutFarBounds(sequent).orElse(sequent);
-        return traced("small-integers", sequent.name(), n, finite.exclude(small, n, units));
-    }
-
-    /**
      * Searches for a structure of n processes in which the hypotheses hold: if there is one, they are not
      * contradictory.
      */
     public SearchResult satisfiable(String name, List<Labelled> hypotheses, int n) {
-        return traced(
+        return models.recorded(
                 "model",
                 name,
                 n,
                 finite.satisfy(name, hypotheses, n, settings.finite().perCheck()));
-    }
-
-    /**
-     * The same where nobody is shown the structure, so that the cheapest search will do.
-     *
-     * @hidden
-     */
-    @Internal
-    public SearchResult anyModel(String name, List<Labelled> hypotheses, int n) {
-        Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
-        long units = settings.finite().perCheck();
-        return traced("model", name, n, finite.forWitnesses().refuteAmongSmallFirst(never, n, units, units));
-    }
-
-    /**
-     * Whether a structure of n processes was found in which the hypotheses hold. Nobody is shown it, so the cheapest search
-     * will do.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean hasWitness(List<Labelled> hypotheses, int n) {
-        Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
-        long units = settings.finite().perCheck();
-        SearchResult search = finite.forWitnesses().refuteAmongSmallFirst(never, n, units, units);
-        return traced("witness", never.name(), n, search) instanceof SearchResult.Found;
-    }
-
-    /**
-     * The same for hypotheses that have large integers only as bounds; false for any others.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean hasWitnessWithinBounds(List<Labelled> hypotheses, int n) {
-        Sequent never = new Sequent("premises", hypotheses, new Labelled("never", Literal.FALSE));
-        return finite.refuteWithinBounds(never, n, brief())
-                .filter(search -> traced("witness", never.name(), n, search) instanceof SearchResult.Found)
-                .isPresent();
     }
 
     /**

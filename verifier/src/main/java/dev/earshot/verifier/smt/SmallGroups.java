@@ -2,6 +2,9 @@ package dev.earshot.verifier.smt;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,12 +19,24 @@ public final class SmallGroups {
     private Outcome.Held held;
     private boolean gap;
     private Outcome.Refuted refuted;
+    private SearchResult last = new SearchResult.GaveUp("no group was searched", 0);
 
     /** @param least the smallest number of processes considered */
     SmallGroups(Sequent sequent, int least) {
         this.sequent = sequent;
         this.least = least;
         this.next = least;
+    }
+
+    /** One sequent with all the goals of these, which have the same hypotheses. */
+    static Sequent together(List<SmallGroups> alike) {
+        Sequent first = alike.get(0).sequent();
+        List<Term> goals =
+                alike.stream().map(each -> each.sequent().goal().formula()).toList();
+        return new Sequent(
+                first.name() + " and " + (goals.size() - 1) + " more",
+                first.hypotheses(),
+                new Sequent.Labelled("all of " + goals.size(), Terms.and(goals)));
     }
 
     /** What was searched for a counterexample. */
@@ -50,6 +65,7 @@ public final class SmallGroups {
     /** Takes down what was found among n processes; the effort is told with {@link #spend}. */
     void found(int n, SearchResult search) {
         next = n + 1;
+        last = search;
         if (search instanceof SearchResult.Found found) {
             refuted = new Outcome.Refuted(n, found.structure(), effort);
         }
@@ -69,6 +85,16 @@ public final class SmallGroups {
     @Internal
     public boolean hasGapUpTo(int n) {
         return gap && (held == null || held.to() < n);
+    }
+
+    /**
+     * The result for the largest group that was searched.
+     *
+     * @hidden
+     */
+    @Internal
+    public SearchResult last() {
+        return last;
     }
 
     /** The counterexample, if there is one. */

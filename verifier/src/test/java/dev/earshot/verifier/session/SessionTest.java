@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
@@ -147,7 +148,9 @@ class SessionTest {
             assertThat(found)
                     .as(obligation.name())
                     .isEqualTo(alone.isPresent() ? Optional.of(alone.getAsInt()) : Optional.empty());
-            assertThat(prover.screened(obligation.alternatives().get(0), 1)
+            ModelQuery cheapest =
+                    prover.query("small").amongCheckedGroups(1).briefRetry().use(ModelQuery.Use.UNSEEN);
+            assertThat(prover.search(obligation.alternatives().get(0), cheapest)
                             .refuted()
                             .map(Outcome.Refuted::n))
                     .as("the cheapest counterexample to " + obligation.name())

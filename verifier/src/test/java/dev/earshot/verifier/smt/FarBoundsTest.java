@@ -31,11 +31,16 @@ class FarBoundsTest {
                 new Labelled("stays", Terms.forAll(P, Terms.eq(NEXT, BALLOT))));
     }
 
+    private SearchResult amongSmallIntegers(Sequent sequent, int n) {
+        return prover.search(sequent, prover.query("illustration").among(n).integers(ModelQuery.Integers.SMALL))
+                .last();
+    }
+
     @Test
     void a_guard_against_an_overflow_does_not_make_an_illustration_costly() {
         Sequent guarded = raisedIf(Terms.lt(BALLOT, LARGEST));
 
-        SearchResult search = prover.illustrate(guarded, 3);
+        SearchResult search = amongSmallIntegers(guarded, 3);
 
         assertThat(search).isInstanceOf(SearchResult.Found.class);
         assertThat(10 * search.effort()).isLessThan(prover.refute(guarded, 3).effort());
@@ -43,7 +48,7 @@ class FarBoundsTest {
 
     @Test
     void small_integers_do_not_show_that_there_is_no_counterexample() {
-        assertThat(prover.illustrate(raisedIf(Terms.le(LARGEST, BALLOT)), 1)).isInstanceOf(SearchResult.GaveUp.class);
+        assertThat(amongSmallIntegers(raisedIf(Terms.le(LARGEST, BALLOT)), 1)).isInstanceOf(SearchResult.GaveUp.class);
     }
 
     @Test

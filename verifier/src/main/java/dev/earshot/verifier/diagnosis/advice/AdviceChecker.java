@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
@@ -104,7 +105,11 @@ final class AdviceChecker {
             if (n > SHOWN || leftForSmallIntegers <= 0 || cancelled.getAsBoolean()) {
                 break;
             }
-            SearchResult search = prover.refuteAmongSmallIntegers(sequent, n, leftForSmallIntegers);
+            ModelQuery query = prover.query("small-integers")
+                    .among(n)
+                    .units(leftForSmallIntegers)
+                    .integers(ModelQuery.Integers.WITHOUT_BOUNDS);
+            SearchResult search = prover.search(sequent, query).last();
             leftForSmallIntegers -= search.effort();
             if (!(search instanceof SearchResult.None)) {
                 break;

@@ -10,6 +10,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.numbers.LargeConstantSubstitutes;
@@ -92,8 +93,9 @@ public final class OpenClaimExplainer {
                     boolean isAmongSmall = failed.kind() != Obligation.Kind.IN_RANGE
                             && LargeConstantSubstitutes.withoutFarBounds(question.sequent())
                                     .isPresent();
+                    ModelQuery small = prover.query("illustration").among(n).integers(ModelQuery.Integers.SMALL);
                     SearchResult search = isAmongSmall
-                            ? prover.illustrate(question.sequent(), n)
+                            ? prover.search(question.sequent(), small).last()
                             : prover.refute(question.sequent(), n);
                     if (search instanceof SearchResult.Found found) {
                         return question.answered(failed.claim(), asked, found);

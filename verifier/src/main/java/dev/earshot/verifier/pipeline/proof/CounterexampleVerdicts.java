@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Memo;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
@@ -99,7 +100,8 @@ final class CounterexampleVerdicts {
     /** Small integers come first, since a guard against an overflow makes the others costly. */
     private SearchResult search(Sequent sequent, int n) {
         boolean hasGuard = LargeConstantSubstitutes.withoutFarBounds(sequent).isPresent();
-        return hasGuard && prover.illustrate(sequent, n) instanceof SearchResult.Found found
+        ModelQuery small = prover.query("illustration").among(n).integers(ModelQuery.Integers.SMALL);
+        return hasGuard && prover.search(sequent, small).last() instanceof SearchResult.Found found
                 ? found
                 : prover.refute(sequent, n);
     }

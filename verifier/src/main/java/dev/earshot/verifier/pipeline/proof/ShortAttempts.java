@@ -7,6 +7,8 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.BoundedCheck;
+import dev.earshot.verifier.smt.ModelQuery;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
@@ -281,18 +283,37 @@ final class ShortAttempts {
     private SmallGroups searchAlone(ObligationForm form) {
         int least = session.groups().least();
         if (proofOf(form).isEmpty()) {
-            // the counterexample that is shown of a composed form is searched anew, with all fields
-            return prover.suspected(form.sequent(), least, form.composed().isEmpty());
+            return prover.search(form.sequent(), afterFailedProof(form, least));
         }
         return recalled.of(form).isPresent()
-                ? prover.screenedAgain(form.sequent(), least)
-                : prover.searchedAfterProofs(List.of(form.sequent()), least).get(0);
+                ? prover.search(form.sequent(), afterInference(least))
+                : new BoundedCheck(prover, least).of(List.of(form.sequent())).get(0);
+    }
+
+    /** A form that has resisted a short proof is probably false. */
+    private ModelQuery afterFailedProof(ObligationForm form, int least) {
+        // the counterexample that is shown of a composed form is searched anew, with all fields
+        return prover.query("small")
+                .amongCheckedGroups(least)
+                .briefRetry()
+                .briefAfterHard()
+                .integers(ModelQuery.Integers.SMALL_FIRST)
+                .use(form.composed().isEmpty() ? ModelQuery.Use.SHOWN : ModelQuery.Use.UNSEEN);
+    }
+
+    /** Inference has searched small groups itself, so a form that it has proved gets a part of the budget. */
+    private ModelQuery afterInference(int least) {
+        return prover.query("small-again")
+                .amongCheckedGroups(least)
+                .fraction(4)
+                .briefRetry()
+                .noneAfterHard();
     }
 
     private List<SmallGroups> searchTogether(List<Labelled> premises) {
         List<Sequent> sequents =
                 together(premises).stream().map(ObligationForm::sequent).toList();
         int least = session.groups().least();
-        return isQuick ? prover.searched(sequents, least) : prover.searchedAfterProofs(sequents, least);
+        return isQuick ? prover.searched(sequents, least) : new BoundedCheck(prover, least).of(sequents);
     }
 }
