@@ -191,7 +191,8 @@ class InstanceSolverTest {
             schemes(search).forEach((scheme, clause) -> {
                 for (Term fault : faults(clause)) {
                     origins.add(clause.origin());
-                    if (planted.add(fault.toString())
+                    if (!followsFrom(clause, fault, search, scheme)
+                            && planted.add(fault.toString())
                             && rejected(search, Map.of(scheme, with(clause, fault)))
                                     .isEmpty()) {
                         survivors.add(clause.origin() + ": " + fault);
@@ -208,11 +209,23 @@ class InstanceSolverTest {
                         "extreme member",
                         "instance",
                         "large sets meet",
+                        "last member",
                         "n",
                         "positions",
                         "witness");
         assertThat(planted).hasSizeGreaterThan(100);
         assertThat(survivors).isEmpty();
+    }
+
+    /** Where the sets of an overlap share a condition, an edit of its formula may say nothing new, and so be no fault. */
+    private boolean followsFrom(Clause clause, Term edited, InstanceSearch search, Scheme scheme) {
+        Clause difference = with(clause, Terms.and(clause.matrix(), Terms.not(edited)));
+        return scheme.clause().origin().equals("large sets meet")
+                && search.instances().keySet().stream()
+                        .filter(it -> it.scheme().equals(scheme))
+                        .map(it -> List.of(new ClauseInstance(difference, it.values())))
+                        .allMatch(it -> isUnsatisfiable(SmtLibWriter.ground("edit", List.of(difference), it)
+                                .text()));
     }
 
     private static List<Term> faults(Clause clause) {
@@ -247,6 +260,7 @@ class InstanceSolverTest {
                         "bounds of a count",
                         "instance",
                         "large sets meet",
+                        "last member",
                         "positions",
                         "witness");
     }

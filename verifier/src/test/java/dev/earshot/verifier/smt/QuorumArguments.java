@@ -118,6 +118,43 @@ enum QuorumArguments {
                     le(n(), add(count(Q, and(a(Q), not(eq(Q, LEADER)))), count(Q, b(Q)), k)));
         }
     },
+    MAJORITIES_MEET_IF_ONE_MEMBER_JOINS {
+        @Override
+        Sequent weakerBy(Term k) {
+            return majoritiesMeet(k, or(isMember(Q), eq(Q, LEADER)));
+        }
+    },
+    MAJORITIES_MEET_IF_ONE_MEMBER_LEAVES {
+        @Override
+        Sequent weakerBy(Term k) {
+            return majoritiesMeet(k, and(isMember(Q), not(eq(Q, LEADER))));
+        }
+    },
+    A_SET_KEEPS_ITS_SIZE_IF_A_MEMBER_IS_REPLACED {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term successor = field("vote", Sort.PID, LEADER);
+            Term replaced = or(and(isMember(Q), not(eq(Q, LEADER))), eq(Q, successor));
+            return of(le(add(count(Q, replaced), k), count(Q, isMember(Q))), isMember(LEADER));
+        }
+    },
+    THE_LAST_MEMBER_OF_A_MAJORITY_HAS_IT_BEFORE_IT {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term isBehindMajority = isMajority(le(ts(P), ts(Q)), integer(0));
+            return of(exists(P, and(a(P), isBehindMajority)), isMajority(a(Q), k));
+        }
+    },
+    SO_HAS_THE_LAST_MEMBER_BY_TWO_KEYS {
+        @Override
+        Sequent weakerBy(Term k) {
+            Term ofP = field("major", Sort.INT, P);
+            Term ofQ = field("major", Sort.INT, Q);
+            Term precedes =
+                    or(lt(ofQ, ofP), and(eq(ofQ, ofP), le(field("minor", Sort.INT, Q), field("minor", Sort.INT, P))));
+            return of(exists(P, and(a(P), isMajority(precedes, integer(0)))), isMajority(a(Q), k));
+        }
+    },
     A_FULL_SET_HAS_THE_FIRST_PROCESS {
         @Override
         Sequent weakerBy(Term k) {
@@ -223,6 +260,18 @@ enum QuorumArguments {
                 forAll(List.of(P, Q), implies(heard(P, Q), le(ts(Q), ts(best)))),
                 forAll(P, eq(pick, ite(isQuorum, x(best), DECIDED))),
                 forAll(P, exists(Q, and(a(Q), eq(x(Q), x(P))))));
+    }
+
+    /** A majority of the members has a process in common with a majority of the next members. */
+    private static Sequent majoritiesMeet(Term k, Term isNextMember) {
+        return of(
+                exists(Q, and(a(Q), b(Q))),
+                lt(count(Q, isMember(Q)), mul(2, count(Q, and(isMember(Q), a(Q))))),
+                lt(count(Q, isNextMember), add(mul(2, count(Q, and(isNextMember, b(Q)))), k)));
+    }
+
+    private static Term isMember(Term p) {
+        return field("member", Sort.BOOL, p);
     }
 
     private static Term isMajority(Term member, Term k) {

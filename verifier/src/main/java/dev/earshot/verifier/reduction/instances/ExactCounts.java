@@ -3,10 +3,12 @@ package dev.earshot.verifier.reduction.instances;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.regions.LinearBound;
 import dev.earshot.verifier.reduction.regions.SizeConflictFinder;
@@ -22,12 +24,14 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Refutes a model whose counts no group can have. It looks at all counts together, and so follows arguments about
@@ -36,6 +40,9 @@ import java.util.Set;
  * <p>The model's universal formulas say which Venn regions of the counted sets a process can be in. If the bounds on the
  * counts do not fit those regions, the answer is one {@linkplain Schemes#overlap weighted overlap}, with the instances
  * that rule its witness out.
+ *
+ * <p>A process that a set or a formula names is a further set, of size 1. So {@code s.with(q)} has at most one member more
+ * than {@code s}, and their majorities meet.
  */
 final class ExactCounts {
     /** Stands for any process. */
@@ -45,8 +52,9 @@ final class ExactCounts {
      * A formula about {@link #ANYBODY}.
      *
      * @param uses the applications in it that depend on that process
+     * @param named the ground terms that it compares that process with
      */
-    private record Open(Term formula, List<Apply> uses) {}
+    private record Open(Term formula, List<Apply> uses, List<Term> named) {}
 
     private final Problem problem;
     private final GroundInstances instances;
@@ -66,21 +74,59 @@ final class ExactCounts {
 
     /** New instances that the model's reasons contradict; none if its counts fit. */
     List<Instance> against(Justification justification, Valuation valuation) {
-        List<LinearBound> bounds = justification.sizes().linear();
+        List<LinearBound> bounds = new ArrayList<>(justification.sizes().linear());
         List<Apply> counts = justification.sizes().counts(bounds);
         if (counts.isEmpty()) {
             return List.of();
         }
         List<Instance> known = facts(counts, justification);
+        List<Term> members = new ArrayList<>(
+                counts.stream().map(count -> member(count).formula()).toList());
+        List<Term> facts =
+                new ArrayList<>(known.stream().map(fact -> fact(fact).formula()).toList());
+        List<Term> points = namedProcesses(counts, known, valuation);
+        for (Term point : points) {
+            // the bounds speak of this set's size by the process itself
+            members.add(Terms.eq(ANYBODY, point));
+            bounds.add(new LinearBound(Map.of(point, -1L), 1));
+            bounds.add(new LinearBound(Map.of(point, 1L), -1));
+            facts.addAll(congruences(point, counts, valuation));
+        }
         VennDiagram diagram = new VennDiagram(
-                counts.stream().map(count -> member(count).formula()).toList(),
-                known.stream().map(fact -> fact(fact).formula()).toList(),
+                members,
+                facts,
                 term -> isKnown(term, valuation) ? OptionalLong.of(valuation.of(term)) : OptionalLong.empty());
-        SizeConflictFinder finder = new SizeConflictFinder(List.copyOf(counts), bounds, diagram);
-        List<Instance> refuting =
-                finder.find().map(conflict -> lemma(conflict, counts, known)).orElse(List.of());
+        SizeConflictFinder finder = new SizeConflictFinder(Schemes.joined(counts, points), bounds, diagram);
+        List<Instance> refuting = finder.find()
+                .map(conflict -> lemma(conflict, counts, points, known))
+                .orElse(List.of());
         steps += finder.steps() / 2;
         return refuting.stream().filter(it -> instances.formula(it) == null).toList();
+    }
+
+    /** The processes that the sets and the facts compare any process with; one term for each process of the model. */
+    private List<Term> namedProcesses(List<Apply> counts, List<Instance> known, Valuation valuation) {
+        Map<Long, Term> byValue = new LinkedHashMap<>();
+        Stream.concat(counts.stream().map(this::member), known.stream().map(this::fact))
+                .flatMap(open -> open.named().stream())
+                .filter(process -> isKnown(process, valuation))
+                .forEach(process -> byValue.putIfAbsent(valuation.of(process), process));
+        return List.copyOf(byValue.values());
+    }
+
+    /** The one member of a named set is what the model says of that process. The solver needs no instance for this. */
+    private List<Term> congruences(Term point, List<Apply> counts, Valuation valuation) {
+        List<Term> congruences = new ArrayList<>();
+        counts.stream()
+                .flatMap(count -> member(count).uses().stream())
+                .distinct()
+                .forEach(use -> {
+                    Term atPoint = Rewriting.substitute(use, ANYBODY, point);
+                    if (isKnown(atPoint, valuation)) {
+                        congruences.add(Terms.implies(Terms.eq(ANYBODY, point), Terms.eq(use, atPoint)));
+                    }
+                });
+        return congruences;
     }
 
     /** Whether the solver has each application in the ground term, or one with equal arguments. */
@@ -146,7 +192,7 @@ final class ExactCounts {
                         .toList();
     }
 
-    private List<Instance> lemma(Conflict conflict, List<Apply> counts, List<Instance> known) {
+    private List<Instance> lemma(Conflict conflict, List<Apply> counts, List<Term> points, List<Instance> known) {
         List<Schemes.Side> sides = new ArrayList<>();
         List<Term> values = new ArrayList<>();
         long depth = conflict.most() + 1;
@@ -158,10 +204,22 @@ final class ExactCounts {
                 depth += Math.max(0, -weight);
             }
         }
-        Scheme overlap = problem.schemes.overlap(sides, 0, (int) depth);
+        List<Integer> pointWeights = new ArrayList<>();
+        for (int i = 0; i < points.size(); i++) {
+            long weight = conflict.weights().get(counts.size() + i);
+            if (weight != 0) {
+                pointWeights.add((int) weight);
+                values.add(points.get(i));
+                depth += Math.max(0, -weight);
+            }
+        }
+        Scheme overlap = problem.schemes.overlap(sides, pointWeights, (int) depth);
         Term witness = overlap.subject(values);
         List<Instance> all = new ArrayList<>(List.of(new Instance(overlap, values)));
         for (int index : conflict.facts()) {
+            if (index >= known.size()) {
+                continue; // a congruence
+            }
             Instance fact = known.get(index);
             all.add(new Instance(
                     fact.scheme(),
@@ -184,7 +242,19 @@ final class ExactCounts {
     private Open open(Term formula) {
         List<Apply> uses = applications(formula);
         steps += 40L * uses.size();
-        return new Open(formula, uses);
+        return new Open(formula, uses, comparedWithAnybody(formula));
+    }
+
+    private static List<Term> comparedWithAnybody(Term formula) {
+        List<Term> processes = new ArrayList<>();
+        Rewriting.visit(formula, part -> {
+            if (part instanceof Apply test
+                    && test.is(Operator.EQ)
+                    && test.arguments().contains(ANYBODY)) {
+                test.arguments().stream().filter(side -> side.free().isEmpty()).forEach(processes::add);
+            }
+        });
+        return processes;
     }
 
     private static List<Apply> applications(Term formula) {

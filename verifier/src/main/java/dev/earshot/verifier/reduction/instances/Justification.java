@@ -44,6 +44,7 @@ final class Justification {
     private final Valuation valuation;
     private final Agenda agenda;
     private final Overlaps overlaps;
+    private final LastMembers lastMembers;
     private final Topics topics;
     private final Universals universals;
     private final SizeBounds sizes;
@@ -61,7 +62,8 @@ final class Justification {
         this.agenda = agenda;
         this.topics = new Topics(problem, valuation, agenda);
         this.universals = new Universals(problem, instances, valuation, agenda, topics, this);
-        this.overlaps = new Overlaps(problem, instances, valuation, agenda, this);
+        this.lastMembers = new LastMembers(problem);
+        this.overlaps = new Overlaps(problem, instances, valuation, agenda, this, lastMembers);
         this.sizes = new SizeBounds(problem, valuation);
     }
 
@@ -282,6 +284,7 @@ final class Justification {
         Binding binding = Binding.of(some, atom);
         if (valuation.of(atom) == 0) {
             universals.admitArguments(atom);
+            lastMembers.lacksWitness(some);
             universals.require(new Universals.Universal(some, problem.schemes.example(some), 0, binding, ancestry));
             return;
         }

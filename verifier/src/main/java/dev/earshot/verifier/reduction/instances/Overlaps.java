@@ -33,6 +33,7 @@ final class Overlaps {
     private final Valuation valuation;
     private final Agenda agenda;
     private final Justification justification;
+    private final LastMembers lastMembers;
     private final long n;
     private final List<LargeSet> sets = new ArrayList<>();
     private final Map<List<Object>, LargeSet> largest = new HashMap<>();
@@ -48,7 +49,9 @@ final class Overlaps {
             GroundInstances instances,
             Valuation valuation,
             Agenda agenda,
-            Justification justification) {
+            Justification justification,
+            LastMembers lastMembers) {
+        this.lastMembers = lastMembers;
         this.problem = problem;
         this.instances = instances;
         this.valuation = valuation;
@@ -68,6 +71,9 @@ final class Overlaps {
         int cost = Math.max(agenda.cost(), ancestry.cost() + ancestry.surcharge());
         LargeSet set = new LargeSet(side, count, size, cost, justification.mailbox(count));
         largest.put(key, set);
+        if (lastMembers.appliesTo(set)) {
+            agenda.at(cost + Costs.WITNESS, () -> lastMembers.of(set).forEach(last -> hasLast(set, last)));
+        }
         if (size >= n) {
             if (side.isInside() && set.mailbox() != null) {
                 full.add(set.mailbox());
@@ -81,6 +87,15 @@ final class Overlaps {
             int more = many - 1;
             agenda.at(cost + Costs.ofOverlap(many), () -> combine(List.of(set), earlier, more));
         }
+    }
+
+    /** No known member comes after the last one. */
+    private void hasLast(LargeSet set, Scheme last) {
+        atEachProcess(List.of(set), 0, process -> {
+            if (set.membership(process, valuation) == 1) {
+                justification.need(new Instance(last, set.at(process).terms()));
+            }
+        });
     }
 
     /** Considers the chosen sets together with so many more of those before an index. */

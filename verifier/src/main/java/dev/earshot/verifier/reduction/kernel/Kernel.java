@@ -137,13 +137,20 @@ public final class Kernel {
      * @param points processes, for each of which the weight is added to the sum, and to its share
      */
     public DerivedFact count(Term head, Term sum, long weight, List<Term> points) {
+        return count(head, sum, Collections.nCopies(points.size(), weight), points);
+    }
+
+    /** Count, with a weight of its own for each point. */
+    public DerivedFact count(Term head, Term sum, List<Long> weights, List<Term> points) {
+        require(weights.size() == points.size(), "each point needs one weight");
         require(head.sort().equals(Sort.PID) && isSum(sum), "no sum over processes");
         introduce(head, Stream.concat(Stream.of(sum), points.stream()).toList(), List.of());
         Term total = sum;
         Term share = share(sum, head);
-        for (Term point : points) {
-            total = add(total, integer(weight));
-            share = add(share, ite(eq(head, point), integer(weight), integer(0)));
+        for (int i = 0; i < points.size(); i++) {
+            Term weight = integer(weights.get(i));
+            total = add(total, weight);
+            share = add(share, ite(eq(head, points.get(i)), weight, integer(0)));
         }
         return fact(or(le(integer(0), total), lt(share, integer(0))));
     }

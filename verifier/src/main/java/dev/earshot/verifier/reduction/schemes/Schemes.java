@@ -26,6 +26,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.kernel.DerivedFact;
 import dev.earshot.verifier.reduction.kernel.RingPositionLemma;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,26 @@ public final class Schemes {
                 it -> it.extreme(some, best, order, rival));
     }
 
+    /**
+     * A counted set that has a member has a last one, in the order by which another count ranks processes. The variables are
+     * the set's parameters, and then the member. It is null if the other count has no {@linkplain WitnessOrder#ranking order}.
+     */
+    public @Nullable Scheme last(NamedBinder set, NamedBinder ranking) {
+        List<WitnessOrder.Key> order =
+                WitnessOrder.ranking(ranking, names, set.variables().get(0));
+        if (order.isEmpty()) {
+            return null;
+        }
+        return once("last", List.of(set.name(), order), () -> {
+            Function function = names.fresh("last", set.parameters(), Sort.PID, Role.SKOLEM);
+            Term last = apply(function, List.<Term>copyOf(set.parameters()));
+            Term isMember = at(set, joined(set.parameters(), List.of(last)));
+            Scheme bound = extreme(set, last, order);
+            Term matrix = and(implies(set.body(), isMember), bound.clause().matrix());
+            return new Scheme("last member", set.scope(), matrix, last, bound.rules());
+        });
+    }
+
     /** A count is from 0 to n. The variables are its parameters. */
     public Scheme bounds(NamedBinder count) {
         return once("bounds", List.of(count.name()), () -> {
@@ -188,30 +209,39 @@ public final class Schemes {
      * @param points how many sets of one process there are besides the sides
      */
     public Scheme overlap(List<Side> sides, int points, int depth) {
+        return overlap(sides, Collections.nCopies(points, 1), depth);
+    }
+
+    /**
+     * An {@link #overlap} whose points have weights. A point with a positive weight is a set of one process. A point with a
+     * negative weight stands for all the other processes, which are n - 1.
+     */
+    public Scheme overlap(List<Side> sides, List<Integer> points, int depth) {
         return made.computeIfAbsent(key(sides, points, depth), any -> newOverlap(sides, points, depth));
     }
 
     /** That {@link #overlap}; null if it was never asked for. */
     public @Nullable Scheme overlapIfMade(List<Side> sides, int points, int depth) {
-        return made.get(key(sides, points, depth));
+        return made.get(key(sides, Collections.nCopies(points, 1), depth));
     }
 
-    private static Key key(List<Side> sides, int points, int depth) {
+    private static Key key(List<Side> sides, List<Integer> points, int depth) {
         List<Object> of = new ArrayList<>(List.of(points, depth));
         sides.forEach(side -> of.addAll(List.of(side.count().name(), side.isInside(), side.weight())));
         return new Key("overlap", of);
     }
 
-    private Scheme newOverlap(List<Side> sides, int points, int depth) {
+    private Scheme newOverlap(List<Side> sides, List<Integer> points, int depth) {
         List<List<Var>> parameters = renewedParameters(sides);
-        List<Var> singles =
-                Stream.generate(() -> Var.fresh("p", Sort.PID)).limit(points).toList();
+        List<Var> singles = Stream.generate(() -> Var.fresh("p", Sort.PID))
+                .limit(points.size())
+                .toList();
         List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), singles.stream())
                 .toList();
         Function function = names.fresh("common", variables, Sort.PID, Role.SKOLEM);
         overlaps.put(function, sides);
         Term common = apply(function, List.<Term>copyOf(variables));
-        Term total = integer(points);
+        Term total = integer(points.stream().mapToInt(weight -> weight).sum());
         List<Vote> memberships = new ArrayList<>();
         for (int i = 0; i < sides.size(); i++) {
             Side side = sides.get(i);
@@ -219,10 +249,22 @@ public final class Schemes {
             total = add(total, mul(side.weight(), size(side, count)));
             memberships.add(new Vote(member(side, joined(parameters.get(i), List.of(common))), side.weight()));
         }
-        singles.forEach(point -> memberships.add(new Vote(eq(common, point), 1)));
-        Term matrix = or(le(total, mul(depth - 1, n())), atLeast(depth, memberships));
+        // the total lacks the n of each n - 1, so the bound does too
+        int reducedDepth = depth;
+        for (int i = 0; i < singles.size(); i++) {
+            int weight = points.get(i);
+            Term isPoint = eq(common, singles.get(i));
+            memberships.add(new Vote(weight > 0 ? isPoint : not(isPoint), Math.abs(weight)));
+            reducedDepth += Math.min(weight, 0);
+        }
+        Term matrix = or(le(total, mul(reducedDepth - 1, n())), atLeast(depth, memberships));
+        List<Long> weights = points.stream().map(weight -> (long) -weight).toList();
         return new Scheme(
-                "large sets meet", variables, matrix, common, counting(sides, parameters, common, depth, -1, singles));
+                "large sets meet",
+                variables,
+                matrix,
+                common,
+                counting(sides, parameters, common, reducedDepth, weights, singles));
     }
 
     /**
@@ -230,7 +272,8 @@ public final class Schemes {
      * and then the points.
      */
     public Scheme another(List<Side> sides, int points) {
-        return once("another", key(sides, points, sides.size()).of(), () -> newAnother(sides, points));
+        Key key = key(sides, Collections.nCopies(points, 1), sides.size());
+        return once("another", key.of(), () -> newAnother(sides, points));
     }
 
     private Scheme newAnother(List<Side> sides, int points) {
@@ -255,7 +298,7 @@ public final class Schemes {
                 variables,
                 or(le(shared, integer(points)), and(conditions)),
                 another,
-                counting(sides, parameters, another, sides.size(), 1, known));
+                counting(sides, parameters, another, sides.size(), Collections.nCopies(points, 1L), known));
     }
 
     private static List<List<Var>> renewedParameters(List<Side> sides) {
@@ -265,9 +308,9 @@ public final class Schemes {
                 .toList();
     }
 
-    /** Derives by the rule Count that the head is in so many of the sides. The weight of a point is -1 if it counts as a set, and 1 if it is avoided. */
+    /** Derives by the rule Count that the head is in so many of the sides. The weight of a point is negative if it counts as a set, and positive if it is avoided. */
     private static Scheme.Rules counting(
-            List<Side> sides, List<List<Var>> parameters, Term head, int depth, int weight, List<Var> points) {
+            List<Side> sides, List<List<Var>> parameters, Term head, int depth, List<Long> weights, List<Var> points) {
         return it -> {
             List<DerivedFact> facts = new ArrayList<>();
             Term room = mul(depth - 1, n());
@@ -278,7 +321,7 @@ public final class Schemes {
                 room = sub(room, mul(sides.get(i).weight(), size));
                 facts.addAll(it.meaning(count, joined(parameters.get(i), List.of(head))));
             }
-            facts.add(it.kernel().count(head, room, weight, List.<Term>copyOf(points)));
+            facts.add(it.kernel().count(head, room, weights, List.<Term>copyOf(points)));
             return facts;
         };
     }

@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -60,6 +61,24 @@ final class WitnessOrder {
         return order.precedence.stream()
                 .map(order.keys::get)
                 .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /**
+     * The order in which the process comes first that most others pass in the count. For {@code |{q : ts(w) <= ts(q)}|}, that is
+     * the process with the least {@code ts}.
+     *
+     * @param process the variable of the keys, which have no other
+     */
+    static List<Key> ranking(NamedBinder count, BinderNames names, Var process) {
+        // an integer parameter shifts the key of every process alike
+        Map<Var, Term> values = new HashMap<>(Map.of(count.variables().get(0), process));
+        count.parameters().stream()
+                .filter(parameter -> parameter.sort() == Sort.INT)
+                .forEach(parameter -> values.put(parameter, Terms.integer(0)));
+        return of(count, names).stream()
+                .map(key -> new Key(Rewriting.substitute(key.value(), values), !key.isLeast()))
+                .filter(key -> key.value().free().stream().allMatch(process::equals))
                 .toList();
     }
 

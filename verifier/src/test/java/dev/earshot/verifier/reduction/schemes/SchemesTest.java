@@ -75,13 +75,19 @@ class SchemesTest {
                 .limit(random.nextInt(1, 4))
                 .toList();
         int points = random.nextInt(4 - sides.size());
+        List<Integer> weights = random.ints(points, -2, 2)
+                .map(it -> it < 0 ? it : it + 1)
+                .boxed()
+                .toList();
+        int heaviest = sides.size() + weights.stream().mapToInt(Math::abs).sum();
         return List.of(
                 schemes.example(some),
                 schemes.witness(some),
                 schemes.bounds(anySide(random).count()),
                 schemes.everybody(anySide(random)),
                 schemes.another(sides, random.nextInt(1, Math.max(2, 4 - sides.size()))),
-                schemes.overlap(sides, points, random.nextInt(1, sides.size() + points + 1)));
+                schemes.overlap(sides, points, random.nextInt(1, sides.size() + points + 1)),
+                schemes.overlap(sides, weights, random.nextInt(1, heaviest + 1)));
     }
 
     /** For all values of its variables some process can be the witness, where each name is its binder. */
@@ -161,6 +167,32 @@ class SchemesTest {
 
         assertThat(structures).allMatch(it -> Evaluator.holds(both.apply(extreme), it));
         assertThat(structures).anyMatch(it -> !Evaluator.holds(both.apply(tighter(extreme)), it));
+    }
+
+    @Test
+    void one_member_of_a_counted_set_is_last_and_none_is_strictly_last() {
+        Term ranksWithP = count(Q, Terms.le(apply(Shadowed.TS, P), apply(Shadowed.TS, Q)));
+        named(exists(P, lt(n(), Terms.mul(2, ranksWithP))));
+        NamedBinder set = named(count(Q, and(heard(P, Q), apply(Shadowed.FLAG, Q))));
+        Term last = schemes.last(set, named(ranksWithP)).clause().matrix();
+        UnaryOperator<Term> meaning = matrix -> {
+            Var member = Var.fresh("w", Sort.PID);
+            return forAll(set.parameters(), exists(member, forAll(set.variables(), unnamed(matrix, member))));
+        };
+        List<Structure> structures = Stream.iterate(0, seed -> seed + 1)
+                .limit(50)
+                .map(seed -> Shadowed.structure(new SplittableRandom(seed)))
+                .toList();
+
+        assertThat(structures).allMatch(it -> Evaluator.holds(meaning.apply(last), it));
+        assertThat(structures).anyMatch(it -> !Evaluator.holds(meaning.apply(tighter(last)), it));
+    }
+
+    @Test
+    void a_count_that_compares_no_processes_gives_no_last_member() {
+        NamedBinder set = named(count(Q, apply(Shadowed.FLAG, Q)));
+
+        assertThat(schemes.last(set, named(count(Q, heard(P, Q))))).isNull();
     }
 
     private static Term tighter(Term formula) {
