@@ -122,7 +122,8 @@ public interface Progress {
     default void searched() {}
 
     /**
-     * The search for invariants has given up a goal. It tries the other claims briefly, and the long searches for runs follow.
+     * The search for invariants has given up a goal in its first pass. It tries the other claims briefly, and a second pass
+     * may still close the goal.
      *
      * @param goal the name of the first obligation that is open
      * @param step an executed counterexample to it
@@ -146,6 +147,17 @@ public interface Progress {
      */
     @Internal
     default void stillOpen(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {}
+
+    /**
+     * A goal has no proof yet, and only the last round of its phase has a counterexample. The earlier rounds may exclude that
+     * step, so the goal may follow from the invariants as they are.
+     *
+     * @hidden
+     */
+    @Internal
+    default void openInLastRound(String goal, Trace step, Set<String> unrelated, String advice) {
+        stillOpen(goal, Optional.of(step), unrelated, advice);
+    }
 
     /**
      * A claim is open, and only the long searches for runs can still decide it.

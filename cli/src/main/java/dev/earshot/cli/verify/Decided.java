@@ -147,6 +147,11 @@ public final class Decided implements AutoCloseable {
         openGoal = Optional.of(text);
     }
 
+    /** Forgets the open goal, since a later attempt has proved everything. */
+    synchronized void noOpenGoal() {
+        openGoal = Optional.empty();
+    }
+
     /** Keeps the advice on an open claim. */
     synchronized void advised(ClaimReport claim) {
         advised.add(claim);

@@ -5,7 +5,6 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Words;
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -15,7 +14,6 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.report.RunStory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +61,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     private final AtomicInteger beatsSinceVerdicts = new AtomicInteger();
     private volatile boolean hasSearched;
+
+    /** Whether the first pass of inference has given up a goal. Inference has failed only once no pass is left. */
+    private volatile boolean hasGivenUp;
+
     private volatile boolean endsAtClaimError;
     private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -170,32 +172,43 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void gaveUp(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        decided.openGoal(tellOpenGoal("inference has failed", open, step, unrelated, advice));
+        hasGivenUp = true;
+        decided.openGoal(tell(
+                new OpenGoalText(open, step, OpenGoalText.Start.OF_PHASE, unrelated, advice),
+                "inference has no proof yet"));
     }
 
     @Override
     public void stillOpen(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        String whole = tellOpenGoal("there is no proof yet", open, step, unrelated, advice);
+        tellUnproved(new OpenGoalText(open, step, OpenGoalText.Start.OF_PHASE, unrelated, advice));
+    }
+
+    @Override
+    public void openInLastRound(String open, Trace step, Set<String> unrelated, String advice) {
+        tellUnproved(new OpenGoalText(open, Optional.of(step), OpenGoalText.Start.OF_LAST_ROUND, unrelated, advice));
+    }
+
+    private void tellUnproved(OpenGoalText open) {
+        String whole = tell(open, "there is no proof yet");
         if (!showsSteps) {
             decided.openGoal(whole);
         }
     }
 
     /** Names the goal, and returns it with its step and advice. The report has its own, so these are said only if wanted. */
-    private String tellOpenGoal(String state, String open, Optional<Trace> step, Set<String> unrelated, String advice) {
-        String line = "so far   " + protocol.name() + ": " + state + "; the open goal is \"" + open + '"';
-        String whole = line + "\n"
-                + step.map(it -> "  this step breaks it, from a state that may be unreachable\n" + RunStory.of(it)
-                                + RunTable.without(unrelated, it, tableWidth))
-                        .orElse("")
-                + "  " + advice;
-        progress.say(showsSteps ? whole : line + (step.isPresent() ? "; a step breaks it, which Ctrl-C shows" : ""));
+    private String tell(OpenGoalText open, String state) {
+        String opening = "so far   " + protocol.name() + ": " + state + "; ";
+        String whole = opening + open.whole(tableWidth);
+        progress.say(showsSteps ? whole : opening + open.line());
         return whole;
     }
 
     @Override
     public void searchingLongRuns() {
         stage = "searching for runs that violate the open claims";
+        if (hasGivenUp) {
+            progress.say("so far   " + protocol.name() + ": inference has failed; " + stage);
+        }
     }
 
     @Override
@@ -241,8 +254,13 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void allDecided(List<ObligationReport> obligations) {
+        boolean areGood = obligations.stream().allMatch(each -> each.verdict().isGood());
+        if (areGood) {
+            hasGivenUp = false;
+            decided.noOpenGoal();
+        }
         if (!isRefuted.get()) {
-            stage = obligations.stream().allMatch(each -> each.verdict().isGood())
+            stage = areGood
                     ? "no obligation is open; cross-checking"
                     : "searching for runs that violate the open claims";
         }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -147,11 +148,11 @@ class DecidedTest {
     }
 
     @Test
-    void an_inference_that_has_failed_leaves_its_open_goal() {
+    void an_inference_that_has_given_up_a_goal_leaves_that_goal() {
         assertThat(interruptedAfter(
                         progress -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), Set.of(), "state one")))
                 .endsWith("""
-                        so far   OneThirdRule: inference has failed; the open goal is "Vote keeps: claimed"
+                        so far   OneThirdRule: inference has no proof yet; the open goal is "Vote keeps: claimed"
                           state one
                         """);
     }
@@ -183,6 +184,63 @@ class DecidedTest {
         }
 
         assertThat(bytes.toString(UTF_8)).containsOnlyOnce("1 Vote").endsWith("  state one\n");
+    }
+
+    /** What stderr has after these events, and after Ctrl-C. */
+    private String said(BiConsumer<VerifyProgress, Trace> events) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), caches, err, err, false, true, false, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, DecidedTest::twoFalseClaims);
+        Schedule schedule = new Schedule(
+                OneThirdRule.class.getName(),
+                Map.of(),
+                List.of(7),
+                List.of(),
+                List.of(),
+                List.of(HeardOfSets.complete(1)));
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress progress =
+                        new VerifyProgress(console, protocol, decided, Optional.empty(), Optional.empty(), false)) {
+            events.accept(progress, Trace.execute(protocol, schedule, ""));
+            err.println("^C");
+            decided.tell();
+        }
+        return bytes.toString(UTF_8);
+    }
+
+    @Test
+    void a_step_that_earlier_rounds_may_exclude_is_not_said_to_break_the_goal() {
+        assertThat(said((progress, step) ->
+                        progress.openInLastRound("Vote keeps: claimed", step, Set.of(), "state one")))
+                .containsSubsequence(
+                        "Ctrl-C shows a step, which the earlier rounds of its phase may exclude",
+                        "^C",
+                        "this step starts in the middle of a phase, and may be impossible",
+                        "1 Vote")
+                .doesNotContain("breaks it");
+    }
+
+    @Test
+    void inference_has_failed_only_once_its_second_pass_has() {
+        assertThat(said((progress, step) -> {
+                    progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+                    progress.inferringByRounds();
+                    progress.searchingLongRuns();
+                }))
+                .containsSubsequence("inference has no proof yet", "round by round", "inference has failed; searching")
+                .containsOnlyOnce("has failed");
+    }
+
+    @Test
+    void a_second_pass_that_proves_everything_leaves_no_open_goal() {
+        String said = said((progress, step) -> {
+            progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+            progress.inferringByRounds();
+            progress.allDecided(List.of());
+        });
+
+        assertThat(said).containsOnlyOnce("the open goal is").doesNotContain("has failed");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ConsensusClaims;
 import dev.earshot.verifier.Goals;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.advice.AdviceFormatting;
 import dev.earshot.verifier.diagnosis.advice.NextStatement;
@@ -18,15 +19,19 @@ import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Shows one counterexample to induction before the report. It is offered at fixed points of {@link ProofStages}, so the
+ * Shows an open goal and one counterexample to induction before the report. It is offered at fixed points of {@link ProofStages}, so the
  * choice does not depend on timing, and it changes no verdict.
  */
 final class FirstOpenStep {
     /** The effort for a step that breaks the goal of a long inference. */
     private static final long EFFORT = 15_000_000;
+
+    /** An executed counterexample, with the fields that play no part in it. */
+    private record Step(Trace trace, Set<String> unrelated, String advice) {}
 
     private final ObligationContext<?> context;
     private boolean isShown;
@@ -37,8 +42,10 @@ final class FirstOpenStep {
 
     /**
      * Shows a step that breaks one of the author's own invariants, or without inference, any claim. That the goals alone are
-     * not inductive is no news to an author who leaves the invariants to inference. If a whole phase has neither a counterexample
-     * nor a short proof, the step is one of its last round alone, since an invariant against that divides the proof.
+     * not inductive is no news to an author who leaves the invariants to inference.
+     *
+     * <p>The search for that step may have to try every obligation. So the first goal that has neither a short proof nor a
+     * counterexample is named before it begins.
      */
     void showOfStatedInvariants(ObligationProver prover, boolean infers) {
         Set<String> goals = new HashSet<>(Goals.of(context.protocol.spec()));
@@ -48,29 +55,49 @@ final class FirstOpenStep {
                 each -> each.isFoundation() && authored.has(each.claim()) && !goals.contains(each.claim());
         Predicate<ProofObligation> isWanted = infers ? isOfInvariant : ProofObligation::restsOnInvariants;
         String otherwise = infers ? ", or wait for inference" : "";
+        firstResisting(prover, isWanted)
+                .or(() -> firstResisting(prover, isOfInvariant))
+                .ifPresent(open -> showResisting(prover, open, otherwise));
+
         // the real code may throw on the way to a counterexample, which then has no step
         Set<ProofObligation> tried = new HashSet<>();
-        while (!isShown) {
+        while (true) {
             Optional<ProofObligation> refuted = prover.firstRefuted(isOfInvariant.and(it -> !tried.contains(it)))
                     .or(() -> prover.firstRefuted(isWanted.and(it -> !tried.contains(it))));
             if (refuted.isEmpty()) {
-                break;
+                return;
             }
-            tried.add(refuted.get());
+            ProofObligation open = refuted.get();
+            tried.add(open);
             // the advice on a good round has its own condition
-            String reason = refuted.get().link().isPresent() ? "" : "if no run reaches the first state, ";
-            show(prover, refuted.get(), prover.composed(refuted.get()), reason, otherwise);
-        }
-        if (tried.isEmpty()) {
-            prover.firstWithoutShortProof(isWanted).ifPresent(open -> showResisting(prover, open, otherwise));
+            String reason = open.link().isPresent() ? "" : "if no run reaches the first state, ";
+            Optional<Step> step = step(prover, open, prover.composed(open), reason, otherwise);
+            if (step.isPresent()) {
+                show(
+                        open.name(),
+                        Optional.of(step.get().trace()),
+                        step.get().unrelated(),
+                        step.get().advice());
+                return;
+            }
         }
     }
 
+    /** The first wanted obligation without a short proof, unless it has a counterexample. */
+    private static Optional<ProofObligation> firstResisting(
+            ObligationProver prover, Predicate<ProofObligation> wanted) {
+        return prover.firstWithoutShortProof(wanted)
+                .filter(open -> prover.firstRefuted(open::equals).isEmpty());
+    }
+
+    /** If only the last round of a phase has a counterexample, that is shown: an invariant against it divides the proof. */
     private void showResisting(ObligationProver prover, ProofObligation open, String otherwise) {
         if (prover.composed(open).isPresent()) {
             String reason =
                     "the earlier rounds of the phase may exclude the first state, but no short proof shows that; ";
-            show(prover, open, Optional.empty(), reason, otherwise);
+            step(prover, open, Optional.empty(), reason, otherwise)
+                    .ifPresent(step -> tell(progress ->
+                            progress.openInLastRound(open.name(), step.trace(), step.unrelated(), step.advice())));
         } else {
             String small = prover.heldUpTo(open)
                     .map(n -> "it has no counterexample with few values up to n=" + n)
@@ -84,14 +111,15 @@ final class FirstOpenStep {
         }
     }
 
-    private void show(
+    /** Empty if the real code does not follow the counterexample. */
+    private Optional<Step> step(
             ObligationProver prover,
             ProofObligation open,
             Optional<ComposedObligation> composed,
             String reason,
             String otherwise) {
         if (!(prover.executed(open, composed) instanceof Verdict.NotInductive verdict)) {
-            return;
+            return Optional.empty();
         }
         int first = composed.map(it -> it.phase().round(0).index()).orElse(open.round());
         int step = composed.map(ComposedObligation::step).orElse(0);
@@ -103,7 +131,7 @@ final class FirstOpenStep {
         Set<String> unrelated = verdict.step().schedule().rounds().isEmpty()
                 ? Set.of()
                 : new FieldDependencies(context.system).unrelated(open, composed);
-        show(open.name(), Optional.of(verdict.step()), unrelated, advice);
+        return Optional.of(new Step(verdict.step(), unrelated, advice));
     }
 
     /** Shows the goal that a long inference works on, with a step that its lemmas so far allow. */
@@ -137,9 +165,13 @@ final class FirstOpenStep {
     }
 
     private void show(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {
+        tell(progress -> progress.stillOpen(goal, step, unrelated, advice));
+    }
+
+    private void tell(Consumer<Progress> message) {
         isShown = true;
         if (!context.scheduler.isCancelled()) {
-            context.progress.stillOpen(goal, step, unrelated, advice);
+            message.accept(context.progress);
         }
     }
 }

@@ -73,6 +73,8 @@ class StatedInvariantsTest {
     private record ShownStep(String goal, int rounds, String table, String advice) {}
 
     private final List<ShownStep> steps = new CopyOnWriteArrayList<>();
+    private final List<String> ofLastRound = new CopyOnWriteArrayList<>();
+    private final List<String> named = new CopyOnWriteArrayList<>();
     private final List<Report.ClaimReport> admitted = new CopyOnWriteArrayList<>();
 
     private final Progress progress = new Progress() {
@@ -81,8 +83,15 @@ class StatedInvariantsTest {
 
         @Override
         public void stillOpen(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {
+            named.add(goal);
             step.ifPresent(trace -> steps.add(new ShownStep(
                     goal, trace.schedule().rounds().size(), RunTable.without(unrelated, trace, 120), advice)));
+        }
+
+        @Override
+        public void openInLastRound(String goal, Trace step, Set<String> unrelated, String advice) {
+            ofLastRound.add(goal);
+            Progress.super.openInLastRound(goal, step, unrelated, advice);
         }
 
         @Override
@@ -125,6 +134,7 @@ class StatedInvariantsTest {
                     .doesNotContain("isLonely=");
             assertThat(step.advice()).contains(".after(Chain.Pass.class)");
         });
+        assertThat(ofLastRound).isEmpty();
     }
 
     @Test
@@ -183,8 +193,18 @@ class StatedInvariantsTest {
             assertThat(step.rounds()).isEqualTo(1);
             assertThat(step.advice()).contains("no short proof", ".after(Chain.Take.class)");
         });
+        assertThat(ofLastRound).containsExactly("Pass keeps: third");
         assertThat(Reports.of(List.of(report)).text())
                 .contains("no counterexample to induction with few values up to n=3");
+    }
+
+    @Test
+    void a_goal_that_resists_is_named_before_a_later_goal_has_its_step() {
+        // only a group that nobody searches has a counterexample
+        verifier.verify(third(spec -> spec.invariant("few", g -> g.count(p -> p.first > 0) < 200)));
+
+        assertThat(named).containsExactly("Take keeps: few", "Pass keeps: third");
+        assertThat(steps).map(ShownStep::goal).containsExactly("Pass keeps: third");
     }
 
     @Test
