@@ -136,6 +136,14 @@ public interface Progress {
     default void gaveUp(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {}
 
     /**
+     * The first attempts at this obligation have failed, and small groups have no counterexample. Longer attempts follow.
+     *
+     * @hidden
+     */
+    @Internal
+    default void shortProofFailed(String goal) {}
+
+    /**
      * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it.
      *
      * @param goal the name of the obligation

@@ -179,6 +179,12 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
+    public void shortProofFailed(String open) {
+        progress.say("so far   " + protocol.name() + ": the short proof of \"" + open
+                + "\" has failed, without a counterexample; longer attempts follow");
+    }
+
+    @Override
     public void stillOpen(String open, Optional<Trace> step, Set<String> unrelated, String advice) {
         tellUnproved(new OpenGoalText(open, step, OpenGoalText.Start.OF_PHASE, unrelated, advice));
     }

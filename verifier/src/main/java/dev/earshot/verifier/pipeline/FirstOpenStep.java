@@ -41,19 +41,38 @@ final class FirstOpenStep {
     }
 
     /**
-     * Shows a step that breaks one of the author's own invariants, or without inference, any claim. That the goals alone are
-     * not inductive is no news to an author who leaves the invariants to inference.
-     *
-     * <p>The search for that step may have to try every obligation. So the first goal that has neither a short proof nor a
-     * counterexample is named before it begins.
+     * Names the first goal whose opening attempts fail without a counterexample. Its search is continued next, which takes
+     * several times as long, and so may the search for a step.
      */
-    void showOfStatedInvariants(ObligationProver prover, boolean infers) {
+    void nameFirstResisting(ObligationProver prover, boolean infers) {
+        prover.firstWithoutOpeningProof(wanted(infers))
+                .filter(open -> !isRefuted(prover, open) && !context.scheduler.isCancelled())
+                .ifPresent(open -> context.progress.shortProofFailed(open.name()));
+    }
+
+    /** That the goals alone are not inductive is no news to an author who leaves the invariants to inference. */
+    private Predicate<ProofObligation> wanted(boolean infers) {
+        return infers ? ofStatedInvariants() : ProofObligation::restsOnInvariants;
+    }
+
+    private Predicate<ProofObligation> ofStatedInvariants() {
         Set<String> goals = new HashSet<>(Goals.of(context.protocol.spec()));
         goals.addAll(ConsensusClaims.lemmas(context.protocol.spec()));
         ClaimStatusTable authored = ClaimStatusTable.of(context.protocol.spec());
-        Predicate<ProofObligation> isOfInvariant =
-                each -> each.isFoundation() && authored.has(each.claim()) && !goals.contains(each.claim());
-        Predicate<ProofObligation> isWanted = infers ? isOfInvariant : ProofObligation::restsOnInvariants;
+        return each -> each.isFoundation() && authored.has(each.claim()) && !goals.contains(each.claim());
+    }
+
+    private static boolean isRefuted(ObligationProver prover, ProofObligation obligation) {
+        return prover.firstRefuted(obligation::equals).isPresent();
+    }
+
+    /**
+     * Shows a step that breaks one of the author's own invariants, or without inference, any claim. The search for that step
+     * may have to try every obligation, so the first goal that has neither a short proof nor a counterexample is shown before.
+     */
+    void showOfStatedInvariants(ObligationProver prover, boolean infers) {
+        Predicate<ProofObligation> isOfInvariant = ofStatedInvariants();
+        Predicate<ProofObligation> isWanted = wanted(infers);
         String otherwise = infers ? ", or wait for inference" : "";
         firstResisting(prover, isWanted)
                 .or(() -> firstResisting(prover, isOfInvariant))
@@ -86,8 +105,7 @@ final class FirstOpenStep {
     /** The first wanted obligation without a short proof, unless it has a counterexample. */
     private static Optional<ProofObligation> firstResisting(
             ObligationProver prover, Predicate<ProofObligation> wanted) {
-        return prover.firstWithoutShortProof(wanted)
-                .filter(open -> prover.firstRefuted(open::equals).isEmpty());
+        return prover.firstWithoutShortProof(wanted).filter(open -> !isRefuted(prover, open));
     }
 
     /** If only the last round of a phase has a counterexample, that is shown: an invariant against it divides the proof. */

@@ -95,7 +95,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         }
 
         // 3. A small counterexample to induction.
-        if (!exploration.hasRefuted() && !model.lacksInvariants() && !context.options.quick()) {
+        if (showsOpenGoals(exploration)) {
             openStep.showOfStatedInvariants(prover, mayInfer());
         }
 
@@ -149,6 +149,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
         endAtClaimError(exploration::claimError);
         refutation.show(exploration.broken());
         ObligationProver own = context.proofsOf(claims);
+        if (!exploration.hasRefuted()) {
+            openStep.nameFirstResisting(own, false);
+        }
         if (!exploration.hasRefuted() && !own.hasShortProofs()) {
             openStep.showOfStatedInvariants(own, false);
             exploration.await().searchThrough(RunSearch.BESIDE_COORDINATOR);
@@ -168,6 +171,11 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
                 throw it;
             });
         }
+    }
+
+    /** Beside a refutation, or without an invariant that a run breaks, an open goal tells the author nothing. */
+    private boolean showsOpenGoals(FirstExploration<P> exploration) {
+        return !exploration.hasRefuted() && !model.lacksInvariants() && !context.options.quick();
     }
 
     private boolean hasNoNewLemmas(ProofAttempt<P> attempt) {
@@ -236,6 +244,9 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
 
     /** The attempts are made beside a refutation too, since a proof of everything would then expose a fault. */
     private Optional<ProofAttempt<P>> proveShortly(FirstExploration<P> exploration) {
+        if (showsOpenGoals(exploration)) {
+            openStep.nameFirstResisting(prover, mayInfer());
+        }
         if (context.options.quick() || !prover.hasShortProofs()) {
             return Optional.empty();
         }

@@ -89,6 +89,11 @@ class StatedInvariantsTest {
         }
 
         @Override
+        public void shortProofFailed(String goal) {
+            named.add("short proof: " + goal);
+        }
+
+        @Override
         public void openInLastRound(String goal, Trace step, Set<String> unrelated, String advice) {
             ofLastRound.add(goal);
             Progress.super.openInLastRound(goal, step, unrelated, advice);
@@ -135,6 +140,7 @@ class StatedInvariantsTest {
             assertThat(step.advice()).contains(".after(Chain.Pass.class)");
         });
         assertThat(ofLastRound).isEmpty();
+        assertThat(named).containsExactly("Pass keeps: third");
     }
 
     @Test
@@ -203,7 +209,7 @@ class StatedInvariantsTest {
         // only a group that nobody searches has a counterexample
         verifier.verify(third(spec -> spec.invariant("few", g -> g.count(p -> p.first > 0) < 200)));
 
-        assertThat(named).containsExactly("Take keeps: few", "Pass keeps: third");
+        assertThat(named).containsExactly("short proof: Take keeps: few", "Take keeps: few", "Pass keeps: third");
         assertThat(steps).map(ShownStep::goal).containsExactly("Pass keeps: third");
     }
 

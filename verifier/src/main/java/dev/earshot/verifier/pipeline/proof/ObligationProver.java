@@ -186,6 +186,14 @@ public final class ObligationProver {
                 each -> shortAttempts.proof(each).isEmpty());
     }
 
+    /** The first wanted obligation whose opening attempts fail. Its search is not continued for that. */
+    public Optional<ProofObligation> firstWithoutOpeningProof(Predicate<ProofObligation> wanted) {
+        return scheduler.findFirst(
+                unstored(wanted),
+                ProofObligation::name,
+                each -> shortAttempts.openingProof(each).isEmpty());
+    }
+
     /** The largest n up to which the search of small groups has excluded a counterexample to its own round. */
     public Optional<Integer> heldUpTo(ProofObligation obligation) {
         return shortAttempts

@@ -106,11 +106,14 @@ final class ShortAttempts {
 
     /** A short proof of the obligation, unless the bounded check has overruled it. One from inference comes first. */
     Optional<ShortProof> proof(ProofObligation obligation) {
-        Optional<ShortProof> proof = inferred(obligation)
-                .or(() -> standing(lastForm(obligation)))
-                .or(() -> continued.of(lastForm(obligation)));
+        Optional<ShortProof> proof = openingProof(obligation).or(() -> continued.of(lastForm(obligation)));
         proof.ifPresent(any -> proved.add(obligation));
         return proof;
+    }
+
+    /** Such a {@link #proof}, if it needs no continued search. */
+    Optional<ShortProof> openingProof(ProofObligation obligation) {
+        return inferred(obligation).or(() -> standing(lastForm(obligation)));
     }
 
     /** Whether the attempts so far have given a proof of the obligation. It makes none. */
