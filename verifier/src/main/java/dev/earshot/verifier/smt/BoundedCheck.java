@@ -16,7 +16,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Sequents with the same hypotheses are searched together, as one goal. The effort multiplies with each process, so after
  * a costly group the larger ones get a brief look. With collections they get none, since writing the formulas out is then
- * most of the cost.
+ * most of the cost. A search that has used up its units is not retried: the retry would write everything out again, for
+ * a smaller budget.
  *
  * @hidden
  */
@@ -59,7 +60,7 @@ public final class BoundedCheck {
                 .use(Use.UNSEEN);
         boolean isCostly = false;
         for (int n = least; n <= whole.sizes.most(); n++) {
-            ModelQuery query = (isCostly ? whole.brief() : whole).among(n).briefRetry();
+            ModelQuery query = (isCostly ? whole.brief() : whole).among(n).retry(0);
             SearchResult search = isCostly && FiniteSolver.hasKeys(together)
                     ? new SearchResult.GaveUp("a smaller group was too costly", 0)
                     : prover.search(together, query).last();

@@ -132,9 +132,7 @@ final class FiniteSolver {
         return Optional.of(sequent)
                 .filter(FiniteSolver::hasKeys)
                 .flatMap(it -> withinBounds(
-                        it,
-                        small -> refuteLikelyValid(
-                                small, n, Math.max(1, 2 * units / GUESSING), Math.max(1, ifHard / GUESSING))))
+                        it, small -> refuteLikelyValid(small, n, Math.max(1, 2 * units / GUESSING), ifHard / GUESSING)))
                 .orElseGet(() -> refuteLikelyValid(sequent, n, units, ifHard));
     }
 
@@ -167,7 +165,7 @@ final class FiniteSolver {
         return refuteLikelyValid(sequent, n, units, units);
     }
 
-    /** @param ifHard the units for the usual search, if the first has used up its own */
+    /** @param ifHard the units for the usual search, if the first has used up its own; with 0 there is none */
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units, long ifHard) {
         LargeConstantSubstitutes standIns = LargeConstantSubstitutes.of(sequent);
         long share = (standIns.isEmpty() ? units : units / GUESSING) / QUICK;
@@ -184,6 +182,9 @@ final class FiniteSolver {
         }
         SearchResult result = quick.result();
         if (result instanceof SearchResult.Found && standIns.isEmpty()) {
+            return result;
+        }
+        if (ifHard == 0 && result instanceof SearchResult.GaveUp && result.effort() >= share) {
             return result;
         }
         if (!quick.isComplete()) {

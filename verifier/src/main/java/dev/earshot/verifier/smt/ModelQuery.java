@@ -46,7 +46,7 @@ public final class ModelQuery {
      * A search is <i>hard</i> if its quick first part has used up its share of the units.
      *
      * @param units for each group
-     * @param retry for the second part of a hard search
+     * @param retry for the second part of a hard search; with 0 there is none
      * @param afterHard for each group that is larger than a hard one; with 0 those are not searched
      */
     record Budget(long units, long retry, long afterHard) {}
