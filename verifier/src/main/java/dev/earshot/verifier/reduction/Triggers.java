@@ -67,8 +67,7 @@ final class Triggers {
             combinations =
                     product(combinations, isGoal ? sights(variable, seen) : alternatives(variable, applications, seen));
         }
-        List<Set<Term>> smallest = withoutSupersets(combinations);
-        return smallest.subList(0, Math.min(COMBINATIONS, smallest.size())).stream()
+        return MinimalSets.first(COMBINATIONS, combinations).stream()
                 .<List<Term>>map(List::copyOf)
                 .toList();
     }
@@ -191,16 +190,5 @@ final class Triggers {
             }
         }
         return product;
-    }
-
-    private static List<Set<Term>> withoutSupersets(List<Set<Term>> sets) {
-        List<Set<Term>> smallest = new ArrayList<>();
-        for (Set<Term> set : sets) {
-            boolean redundant = sets.stream().anyMatch(other -> other.size() < set.size() && set.containsAll(other));
-            if (!redundant && !smallest.contains(set)) {
-                smallest.add(set);
-            }
-        }
-        return smallest;
     }
 }
