@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /** A finite world in which terms have values: n processes, how many values each sort has, and what functions yield. */
 public final class Structure {
@@ -25,7 +24,7 @@ public final class Structure {
 
     private final int n;
     private final Map<Sort.Values, Integer> sizes;
-    private final List<Value> integers;
+    private final IntegerDomain integers;
     private final Map<Function, FunctionTable> tables;
     private final Map<Function, Value> otherwise;
     private final Map<Function, java.util.function.Function<List<Value>, Value>> computed;
@@ -97,7 +96,7 @@ public final class Structure {
         } else if (sort == Sort.PID) {
             domain.addAll(processes(n));
         } else if (sort == Sort.INT) {
-            domain.addAll(integers);
+            domain.addAll(integers.values());
         } else if (sort instanceof Sort.Values values) {
             for (int i = 0; i < size(values); i++) {
                 domain.add(new Value.Element(values, i));
@@ -199,7 +198,7 @@ public final class Structure {
         private final Map<Function, FunctionTable> own = new HashMap<>();
 
         private final Map<Function, Value> otherwise = new LinkedHashMap<>();
-        private List<Value> integers = List.of();
+        private IntegerDomain integers = IntegerDomain.EMPTY;
         private EvaluationMeter meter;
         private final Map<Function, java.util.function.Function<List<Value>, Value>> computed = new HashMap<>();
 
@@ -238,16 +237,13 @@ public final class Structure {
 
         /** The integers over which a variable ranges. */
         public Builder integers(long smallest, long largest) {
-            List<Value> range = new ArrayList<>();
-            LongStream.rangeClosed(smallest, largest).forEach(i -> range.add(new Value.Int(i)));
-            this.integers = range;
+            this.integers = IntegerDomain.range(smallest, largest);
             return this;
         }
 
         /** The integers over which a variable ranges, in ascending order. */
         public Builder integers(Collection<Long> ascending) {
-            this.integers =
-                    ascending.stream().map(i -> (Value) new Value.Int(i)).toList();
+            this.integers = IntegerDomain.of(ascending);
             return this;
         }
 
@@ -297,13 +293,8 @@ public final class Structure {
         @Internal
         public Builder alsoIntegers(long smallest, long largest) {
             spend(integers.size() + largest - smallest);
-            return integers(LongStream.concat(
-                            LongStream.rangeClosed(smallest, largest),
-                            integers.stream().mapToLong(each -> ((Value.Int) each).value()))
-                    .sorted()
-                    .distinct()
-                    .boxed()
-                    .toList());
+            integers = integers.withRange(smallest, largest);
+            return this;
         }
 
         /** The constant has the value. */
