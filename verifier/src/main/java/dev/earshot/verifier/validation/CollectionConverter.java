@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +89,8 @@ final class CollectionConverter {
         for (List<Value> key : isIndexed
                 ? indices(fixedLength(layout, reading.n()).orElseGet(() -> values.of(extent, at)))
                 : tuples(reading, components.stream().map(Function::result).toList())) {
-            List<Value> entry = Stream.concat(at.stream(), key.stream()).toList();
+            List<Value> entry = new ArrayList<>(at);
+            entry.addAll(key);
             if (isIndexed || JavaValues.truth(values.of(extent, entry))) {
                 if (!isIndexed) {
                     parts.add(reading.read(
@@ -180,12 +180,7 @@ final class CollectionConverter {
                     }
                     return false;
                 });
-                structure.functions().stream()
-                        .filter(each -> each.parameters().indexOf(sort) > 0)
-                        .flatMap(each -> structure.table(each).keySet().stream())
-                        .flatMap(List::stream)
-                        .filter(Value.Int.class::isInstance)
-                        .forEach(domain::add);
+                domain.addAll(structure.storedIntegerKeys());
             }
             return List.copyOf(domain);
         };

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The values of one function in a structure. Those at one or two processes are in an array, since they are asked for
@@ -70,6 +71,17 @@ final class FunctionTable {
     /** The value of a function of two processes, or of one if the first is 0; null if the array has none. */
     Value get(int first, int second) {
         return first < n && second < n ? dense[first * n + second] : null;
+    }
+
+    /** Adds the integers among the arguments at which a value was set. The array has none. */
+    void addIntegerArgumentsTo(Set<Value> integers) {
+        for (List<Value> arguments : sparse.keySet()) {
+            for (Value argument : arguments) {
+                if (argument instanceof Value.Int) {
+                    integers.add(argument);
+                }
+            }
+        }
     }
 
     Map<List<Value>, Value> entries() {

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public final class Structure {
     private final Map<Sort, List<Value>> domains = new ConcurrentHashMap<>();
     /** Null unless the work on this structure is counted. */
     private final EvaluationMeter meter;
+
+    /** Null until it is asked for. Threads that race compute equal lists. */
+    private volatile List<Value> storedIntegerKeys;
 
     private Structure(Builder builder) {
         this.n = builder.n;
@@ -120,6 +124,26 @@ public final class Structure {
     public Map<List<Value>, Value> table(Function function) {
         FunctionTable table = tables.get(function);
         return table == null ? Map.of() : table.entries();
+    }
+
+    /**
+     * The integer keys at which its collections have stored values, each once, in the order of the tables. The functions
+     * of a collection take its owner first, and then the key.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<Value> storedIntegerKeys() {
+        if (storedIntegerKeys == null) {
+            Set<Value> keys = new LinkedHashSet<>();
+            tables.forEach((function, table) -> {
+                if (function.parameters().indexOf(Sort.INT) > 0) {
+                    table.addIntegerArgumentsTo(keys);
+                }
+            });
+            storedIntegerKeys = List.copyOf(keys);
+        }
+        return storedIntegerKeys;
     }
 
     /** What the function yields, if the structure says. */
