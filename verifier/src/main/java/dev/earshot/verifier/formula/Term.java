@@ -23,6 +23,9 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
     /** What {@link Terms#not} gives, once it was asked; threads that race find the same, since terms are interned. */
     Term negation;
 
+    /** The last result of {@link #derived}, or null. */
+    private volatile Object derived;
+
     Term(Sort sort, int hash, int spread) {
         this.spread = spread;
         this.sort = sort;
@@ -42,6 +45,24 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
     @Internal
     public final List<Term> operands(Operator operator) {
         return this instanceof Apply apply && apply.is(operator) ? apply.arguments() : List.of(this);
+    }
+
+    /**
+     * Derives an immutable object from the term, and keeps it for as long as the term lives. The term keeps one such object,
+     * so a request for another type replaces it. Threads that race may each derive their own.
+     *
+     * @param derivation depends on nothing but the term, and is the only one for its type
+     * @hidden
+     */
+    @Internal
+    public final <T> T derived(Class<T> type, java.util.function.Function<Term, T> derivation) {
+        Object known = derived;
+        if (type.isInstance(known)) {
+            return type.cast(known);
+        }
+        T fresh = derivation.apply(this);
+        derived = fresh;
+        return fresh;
     }
 
     static int spread(int hash, List<? extends Term> parts) {

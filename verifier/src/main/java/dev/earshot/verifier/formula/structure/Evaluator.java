@@ -24,12 +24,14 @@ import java.util.Set;
  * <p>Conjunction, disjunction and {@code ite} evaluate no more than they need. Everything the provers say about finite
  * structures is tested against this class.
  *
+ * <p>Work that has a meter evaluates each term in thousands of structures, so it uses a {@link CompiledTerm}.
+ *
  * @hidden
  */
 @Internal
 public final class Evaluator {
     /** A term up to this size is evaluated again, which is quicker than remembering its value. */
-    private static final int SMALL = 40;
+    static final int SMALL = 40;
 
     private static final Value TRUE = new Value.Truth(true);
     private static final Value FALSE = new Value.Truth(false);
@@ -91,6 +93,12 @@ public final class Evaluator {
 
     /** The value of a term whose free variables have the given values. */
     public static Value evaluate(Term term, Structure structure, Map<Var, Value> variables) {
+        Value compiled = structure.isMetered() ? CompiledTerm.of(term).evaluate(structure, variables) : null;
+        return compiled != null ? compiled : interpret(term, structure, variables);
+    }
+
+    /** Evaluates the term without compiling it. This is the reference for {@link CompiledTerm}. */
+    static Value interpret(Term term, Structure structure, Map<Var, Value> variables) {
         return new Evaluator(structure, variables, term).value(term);
     }
 
@@ -235,12 +243,7 @@ public final class Evaluator {
             return quick;
         }
         List<Value> arguments = apply.arity() == 1 ? List.of(value(apply.argument(0))) : all(apply.arguments());
-        Optional<Value> value = structure.valueOf(function, arguments);
-        if (value.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the structure has no value for " + function.name() + " of " + arguments);
-        }
-        return value.get();
+        return structure.requiredValueOf(function, arguments);
     }
 
     private int process(Term term) {

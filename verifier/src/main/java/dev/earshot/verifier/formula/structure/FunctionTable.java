@@ -18,13 +18,18 @@ final class FunctionTable {
     /** How many processes the array is indexed by; -1 if it is not used. */
     private final int arity;
 
+    private final List<Sort> parameters;
     private final Value[] dense;
     private final Map<List<Value>, Value> sparse;
+
+    /** Null until it is asked for. Threads that race build equal indexes. */
+    private volatile CodeIndex sparseByCodes;
 
     FunctionTable(Function function, int n) {
         List<Sort> sorts = function.parameters();
         boolean isDense = sorts.size() <= 2 && Collections.frequency(sorts, Sort.PID) == sorts.size();
         this.n = n;
+        this.parameters = sorts;
         this.arity = isDense ? sorts.size() : -1;
         this.dense = new Value[arity == 2 ? Math.multiplyExact(n, n) : arity == 1 ? n : 1];
         this.sparse = new LinkedHashMap<>();
@@ -33,6 +38,7 @@ final class FunctionTable {
     /** A copy. */
     FunctionTable(FunctionTable other) {
         this.n = other.n;
+        this.parameters = other.parameters;
         this.arity = other.arity;
         this.dense = other.dense.clone();
         this.sparse = new LinkedHashMap<>(other.sparse);
@@ -71,6 +77,14 @@ final class FunctionTable {
     /** The value of a function of two processes, or of one if the first is 0; null if the array has none. */
     Value get(int first, int second) {
         return first < n && second < n ? dense[first * n + second] : null;
+    }
+
+    /** The values that are not in the array. Only for the table of a built structure, which no builder changes. */
+    CodeIndex sparseByCodes() {
+        if (sparseByCodes == null) {
+            sparseByCodes = new CodeIndex(parameters, sparse);
+        }
+        return sparseByCodes;
     }
 
     /** Adds the integers among the arguments at which a value was set. The array has none. */

@@ -173,6 +173,31 @@ public final class Structure {
         return table == null ? null : table.get(first, second);
     }
 
+    /** As {@link #valueOf}, but throws an {@link IllegalArgumentException} if the structure does not say. */
+    Value requiredValueOf(Function function, List<Value> arguments) {
+        Optional<Value> value = valueOf(function, arguments);
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the structure has no value for " + function.name() + " of " + arguments);
+        }
+        return value.get();
+    }
+
+    /** What is stored for the function. Those of the ring are left to {@link #valueOf}, whatever was set for them. */
+    StoredFunction stored(Function function) {
+        return function.role() == Role.RING
+                ? StoredFunction.NOTHING
+                : new StoredFunction(tables.get(function), otherwise.get(function), computed.containsKey(function));
+    }
+
+    IntegerDomain integerDomain() {
+        return integers;
+    }
+
+    boolean isMetered() {
+        return meter != null;
+    }
+
     /** A builder with the processes and sorts of this structure, but no functions. */
     public Builder withoutFunctions() {
         Builder builder = of(n);
