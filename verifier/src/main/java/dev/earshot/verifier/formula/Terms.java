@@ -242,7 +242,11 @@ public final class Terms {
                     + function.parameters().size() + " arguments and was given " + arguments.size() + ": " + arguments);
         }
         for (int i = 0; i < arguments.size(); i++) {
-            require(function.parameters().get(i), arguments.get(i), "argument " + i + " of " + function);
+            Sort parameter = function.parameters().get(i);
+            // to print the function costs more than to apply it, so the message is made only if it is needed
+            if (!arguments.get(i).sort().equals(parameter)) {
+                throw wrongSort(parameter, arguments.get(i), "argument " + i + " of " + function);
+            }
         }
         return Apply.of(function, arguments, function.result());
     }
@@ -341,9 +345,13 @@ public final class Terms {
 
     static void require(Sort sort, Term term, String where) {
         if (!term.sort().equals(sort)) {
-            throw new IllegalArgumentException(
-                    where + " needs a term of sort " + sort + ", but " + term + " has sort " + term.sort());
+            throw wrongSort(sort, term, where);
         }
+    }
+
+    private static IllegalArgumentException wrongSort(Sort sort, Term term, String where) {
+        return new IllegalArgumentException(
+                where + " needs a term of sort " + sort + ", but " + term + " has sort " + term.sort());
     }
 
     static void sameSort(String operation, Term a, Term b) {
