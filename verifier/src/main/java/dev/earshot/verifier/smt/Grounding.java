@@ -55,7 +55,12 @@ final class Grounding {
 
         @Override
         public int hashCode() {
-            return 31 * term.hashCode() + values.hashCode();
+            // a list's own hash gives the key i at process p + 1 the hash of the key i + 1 at process p
+            int hash = term.hashCode();
+            for (int i = 0; i < values.size(); i++) {
+                hash = (hash + values.get(i).hashCode()) * 0x9E3779B1;
+            }
+            return hash;
         }
     }
 
