@@ -60,6 +60,10 @@ public final class BoundedCheck {
                 .use(Use.UNSEEN);
         boolean isCostly = false;
         for (int n = least; n <= whole.sizes.most(); n++) {
+            if (FiniteSolver.triesFewIntegers(together, n) && !FiniteSolver.triesFewIntegers(together, n - 1)) {
+                // this group has fewer integers than the one before, and so may cost less
+                isCostly = false;
+            }
             ModelQuery query = (isCostly ? whole.brief() : whole).among(n).retry(0);
             SearchResult search = isCostly && FiniteSolver.hasKeys(together)
                     ? new SearchResult.GaveUp("a smaller group was too costly", 0)

@@ -42,6 +42,9 @@ final class FiniteSolver {
     /** The part of the effort that a search may take which expects no structure. */
     private static final int QUICK = 4;
 
+    /** The smallest group in which a majority can leave a process out. */
+    private static final int QUORUMS = 3;
+
     private static final String SKIPPED = "large integers were skipped";
 
     private static final String TOO_LARGE = "the formulas are too large to write out";
@@ -53,24 +56,28 @@ final class FiniteSolver {
     /** A search may write out as much as one with so many times its units. */
     private final int gateFactor;
 
+    /** Whether only four integers are tried. */
+    private final boolean isNarrow;
+
     FiniteSolver(Z3 z3) {
-        this(z3, false, 1);
+        this(z3, false, 1, false);
     }
 
-    private FiniteSolver(Z3 z3, boolean takesAny, int gateFactor) {
+    private FiniteSolver(Z3 z3, boolean takesAny, int gateFactor, boolean isNarrow) {
         this.z3 = z3;
         this.takesAny = takesAny;
         this.gateFactor = gateFactor;
+        this.isNarrow = isNarrow;
     }
 
     /** A solver whose structures may come from the first search of {@link #refuteLikelyValid}, which is much cheaper. */
     FiniteSolver takingAnyStructure() {
-        return new FiniteSolver(z3, true, 1);
+        return new FiniteSolver(z3, true, 1, false);
     }
 
     /** The same with more gates than a usual search has, since a proof does not count until its premises have a witness. */
     FiniteSolver forWitnesses() {
-        return new FiniteSolver(z3, true, 2 * QUICK);
+        return new FiniteSolver(z3, true, 2 * QUICK, false);
     }
 
     /**
@@ -131,9 +138,27 @@ final class FiniteSolver {
     SearchResult refuteProved(Sequent sequent, int n, long units, long ifHard) {
         return Optional.of(sequent)
                 .filter(FiniteSolver::hasKeys)
-                .flatMap(it -> withinBounds(
-                        it, small -> refuteLikelyValid(small, n, Math.max(1, 2 * units / GUESSING), ifHard / GUESSING)))
+                .flatMap(it -> withinBounds(it, small -> refuteCollections(small, n, units, ifHard)))
                 .orElseGet(() -> refuteLikelyValid(sequent, n, units, ifHard));
+    }
+
+    /** Whether {@link #refuteProved} tries only four integers among n processes. */
+    static boolean triesFewIntegers(Sequent sequent, int n) {
+        return n >= QUORUMS
+                && hasKeys(sequent)
+                && LargeConstantSubstitutes.withoutFarBounds(sequent).isPresent();
+    }
+
+    /**
+     * Two processes try the integers, and more processes try the quorums. A structure with four integers may lack an index
+     * that the step writes, so it only calls for a long search among the usual ones.
+     */
+    private SearchResult refuteCollections(Sequent sequent, int n, long units, long ifHard) {
+        FiniteSolver first = new FiniteSolver(z3, takesAny, gateFactor, n >= QUORUMS);
+        SearchResult search = first.refuteLikelyValid(sequent, n, Math.max(1, 2 * units / GUESSING), ifHard / GUESSING);
+        return first.isNarrow && search instanceof SearchResult.Found
+                ? refuteLikelyValid(sequent, n, units, ifHard).after(search.effort())
+                : search;
     }
 
     /** Whether the sequent speaks of a list, or of a collection with integer keys. */
@@ -230,7 +255,7 @@ final class FiniteSolver {
         int premises = wanted.size();
         Term goal = flattening.plain().goal().formula();
         wanted.add(Terms.not(goal));
-        SearchDomains tried = new SearchDomains(sequent, wanted, n);
+        SearchDomains tried = new SearchDomains(sequent, wanted, n, isNarrow);
         if (tried.isTooLarge()) {
             return new Searched(new SearchResult.GaveUp(SearchDomains.TOO_MANY_KEYS, 0), true);
         }

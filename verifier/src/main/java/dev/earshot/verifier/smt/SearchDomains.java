@@ -47,6 +47,9 @@ final class SearchDomains {
 
     private static final int MOST_NESTED = 60_000;
 
+    /** The most integers of a narrowed search. */
+    private static final int FEW = 4;
+
     static final String TOO_MANY_KEYS = "too many combinations of keys";
 
     private final Set<Term> nested = new HashSet<>();
@@ -76,13 +79,19 @@ final class SearchDomains {
      * @param n the number of processes
      */
     SearchDomains(Sequent sequent, List<Term> plain, int n) {
+        this(sequent, plain, n, false);
+    }
+
+    /** @param isNarrow whether at most four integers are tried, even if more could be written out */
+    SearchDomains(Sequent sequent, List<Term> plain, int n, boolean isNarrow) {
         this.n = n;
         for (Labelled hypothesis : sequent.hypotheses()) {
             Rewriting.visit(hypothesis.formula(), this::division);
         }
         Rewriting.visit(sequent.goal().formula(), this::division);
         plain.forEach(formula -> Rewriting.visit(FractionThresholds.withoutConstants(formula, LARGE), this::part));
-        for (int count = 4; count >= 2 && isTooLarge(); count--) {
+        narrowed = isNarrow ? FEW : 0;
+        for (int count = FEW; count >= 2 && isTooLarge(); count--) {
             narrowed = count;
         }
     }
