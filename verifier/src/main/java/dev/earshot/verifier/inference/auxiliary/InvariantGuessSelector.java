@@ -8,7 +8,6 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
@@ -35,6 +34,7 @@ final class InvariantGuessSelector {
     private final Set<String> stated;
     private final Map<String, ProofObligation> operations = new HashMap<>();
     private final Map<Sequent, Boolean> tried = new HashMap<>();
+    private final Map<Sequent, Boolean> triedLonger = new HashMap<>();
 
     InvariantGuessSelector(RoundSystem system, Prover prover) {
         this.system = system;
@@ -134,23 +134,18 @@ final class InvariantGuessSelector {
             if (!obligations.stream()
                     .filter(each -> each.claim().equals(claim.name()))
                     .map(each -> each.alternatives().get(0))
-                    .allMatch(each -> isProved(each) || (countsForEachMessage(each) && isProvedSoon(each)))) {
+                    .allMatch(each -> isProved(each) || isProvedSoon(each))) {
                 unproved.addAll(own);
             }
         });
         return unproved;
     }
 
-    /** A glance loses its way in such a round, even towards a bound that holds on every branch. */
-    private static boolean countsForEachMessage(Sequent sequent) {
-        Predicate<Term> isOfTwo = part -> part instanceof Bind count
-                && count.is(Binder.COUNT)
-                && count.free().stream().filter(it -> it.sort() == Sort.PID).count() > 1;
-        return sequent.hypotheses().stream().anyMatch(each -> Rewriting.contains(each.formula(), isOfTwo));
-    }
-
+    /** A glance can miss a bound that holds on every branch. A false guess ends at its counterexample in a small group. */
     private boolean isProvedSoon(Sequent sequent) {
-        return prover.prove(prover.searched(List.of(sequent), 1).get(0), Prover.Patience.GLANCE)
-                instanceof Outcome.Proved;
+        return triedLonger.computeIfAbsent(
+                sequent,
+                it -> prover.prove(prover.searched(List.of(it), 1).get(0), Prover.Patience.GLANCE)
+                        instanceof Outcome.Proved);
     }
 }
