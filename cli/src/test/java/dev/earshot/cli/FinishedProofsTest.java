@@ -91,6 +91,22 @@ class FinishedProofsTest {
                         start.replace("package proofs;", "package examples;").replaceFirst("[\\s}]*\\z", ""));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "logs/Stoppable | history.put(phase(), accepted)",
+                "logs/Stoppable | 2 * g.count(r -> r.history.containsKey(ballot)) > g.n()",
+                "reconfiguration/LoglessSteps | 2 * g.count(q -> c.members().contains(q.id()) && test.holds(q)) >= c.members().size()",
+                "reconfiguration/LoglessSteps | a.size() / 2 + 1 + b.size() / 2 + 1 > a.or(b).size()"
+            })
+    void each_pattern_of_the_guide_is_from_a_proof_of_the_corpus(String input, String pattern) throws IOException {
+        assertThat(Files.readString(Repository.root().resolve("docs/prove/proofs.md")))
+                .contains('`' + pattern + '`');
+        assertThat(Files.readString(Repository.root().resolve("corpus/" + input + ".java")))
+                .contains(pattern);
+    }
+
     private static String source(String name) throws IOException {
         return Files.readString(Repository.root().resolve("docs/examples/" + name + ".java"));
     }

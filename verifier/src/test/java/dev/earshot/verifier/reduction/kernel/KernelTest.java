@@ -118,6 +118,18 @@ class KernelTest {
     }
 
     @Test
+    void each_point_may_have_its_own_weight() {
+        List<Term> points = List.of(apply(Function.IN_TURN, integer(0)), apply(Function.IN_TURN, integer(1)));
+        Term sum = sub(count(P, b(P)), count(P, a(P)));
+
+        for (List<Long> weights : List.of(List.of(1L, -1L), List.of(-2L, 1L), List.of(0L, 2L))) {
+            assertTrueAndTight(
+                    new Kernel(List.of()).count(W, sum, weights, points).formula());
+        }
+        assertRefused("each point needs one weight", () -> kernel.count(W, sum, List.of(1L), points));
+    }
+
+    @Test
     void a_set_that_is_not_empty_has_extremes() {
         for (boolean isLeast : List.of(true, false)) {
             assertTrueAndTight(new Kernel(List.of())
