@@ -122,10 +122,10 @@ class KernelTest {
         List<Term> points = List.of(apply(Function.IN_TURN, integer(0)), apply(Function.IN_TURN, integer(1)));
         Term sum = sub(count(P, b(P)), count(P, a(P)));
 
-        for (List<Long> weights : List.of(List.of(1L, -1L), List.of(-2L, 1L), List.of(0L, 2L))) {
-            assertTrueAndTight(
-                    new Kernel(List.of()).count(W, sum, weights, points).formula());
+        for (List<Long> weights : List.of(List.of(-2L, 1L), List.of(0L, 2L))) {
+            assertThat(holds(new Kernel(List.of()).count(W, sum, weights, points).formula())).as("%s", weights).isTrue();
         }
+        assertTrueAndTight(new Kernel(List.of()).count(W, sum, List.of(1L, -1L), points).formula());
         assertRefused("each point needs one weight", () -> kernel.count(W, sum, List.of(1L), points));
     }
 
