@@ -133,11 +133,6 @@ final class Overlaps {
             lacksAtMostOne(chosen.get(0));
         } else if (chosen.size() == 1 && total > 1 && total <= FEW) {
             hasSeveral(chosen.get(0));
-        } else if (chosen.size() == 2
-                && total == n + 2
-                && chosen.get(0).mailbox() != null
-                && Objects.equals(chosen.get(0).mailbox(), chosen.get(1).mailbox())) {
-            shareTwo(chosen);
         }
     }
 
@@ -179,24 +174,8 @@ final class Overlaps {
             if (members.size() + 1 < set.size() && isIn(List.of(set), 1, process)) {
                 members.add(process);
                 justification.need(new Instance(
-                        problem.schemes.another(List.of(set.side()), members.size()),
+                        problem.schemes.another(set.side(), members.size()),
                         Schemes.joined(set.count().arguments(), members)));
-            }
-        });
-    }
-
-    /** One member that the sets share may explain nothing, as where a coordinator hears itself and sends itself no vote. */
-    private void shareTwo(List<LargeSet> pair) {
-        List<Term> shared = new ArrayList<>();
-        atEachProcess(pair, Costs.POINTS, process -> {
-            if (shared.isEmpty() && isIn(pair, 2, process)) {
-                shared.add(process);
-                List<Term> arguments = Schemes.joined(
-                        pair.get(0).count().arguments(), pair.get(1).count().arguments());
-                justification.need(new Instance(
-                        problem.schemes.another(
-                                pair.stream().map(LargeSet::side).toList(), 1),
-                        Schemes.joined(arguments, shared)));
             }
         });
     }

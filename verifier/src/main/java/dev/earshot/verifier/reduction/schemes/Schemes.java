@@ -268,37 +268,32 @@ public final class Schemes {
     }
 
     /**
-     * Sides that share more members than there are points share one that is none of them. The variables are the parameters of each count,
+     * A side with more members than there are points has one that is none of them. The variables are the count's parameters,
      * and then the points.
      */
-    public Scheme another(List<Side> sides, int points) {
-        Key key = key(sides, Collections.nCopies(points, 1), sides.size());
-        return once("another", key.of(), () -> newAnother(sides, points));
+    public Scheme another(Side side, int points) {
+        return once("another", List.of(side.count().name(), side.isInside(), points), () -> newAnother(side, points));
     }
 
-    private Scheme newAnother(List<Side> sides, int points) {
+    private Scheme newAnother(Side side, int points) {
+        List<Side> sides = List.of(side);
         List<List<Var>> parameters = renewedParameters(sides);
+        List<Var> own = parameters.get(0);
         List<Var> known =
                 Stream.generate(() -> Var.fresh("p", Sort.PID)).limit(points).toList();
-        List<Var> variables = Stream.concat(parameters.stream().flatMap(List::stream), known.stream())
-                .toList();
+        List<Var> variables = Stream.concat(own.stream(), known.stream()).toList();
         Function function = names.fresh("another", variables, Sort.PID, Role.SKOLEM);
         overlaps.put(function, sides);
         Term another = apply(function, List.<Term>copyOf(variables));
-        Term shared = mul(1 - sides.size(), n());
-        List<Term> conditions = new ArrayList<>();
-        for (int i = 0; i < sides.size(); i++) {
-            Side side = sides.get(i);
-            shared = add(shared, size(side, apply(side.count().name(), List.<Term>copyOf(parameters.get(i)))));
-            conditions.add(member(side, joined(parameters.get(i), List.of(another))));
-        }
+        Term size = size(side, apply(side.count().name(), List.<Term>copyOf(own)));
+        List<Term> conditions = new ArrayList<>(List.of(member(side, joined(own, List.of(another)))));
         known.forEach(point -> conditions.add(not(eq(another, point))));
         return new Scheme(
                 "another member",
                 variables,
-                or(le(shared, integer(points)), and(conditions)),
+                or(le(size, integer(points)), and(conditions)),
                 another,
-                counting(sides, parameters, another, sides.size(), Collections.nCopies(points, 1L), known));
+                counting(sides, parameters, another, 1, Collections.nCopies(points, 1L), known));
     }
 
     private static List<List<Var>> renewedParameters(List<Side> sides) {

@@ -123,9 +123,13 @@ class KernelTest {
         Term sum = sub(count(P, b(P)), count(P, a(P)));
 
         for (List<Long> weights : List.of(List.of(-2L, 1L), List.of(0L, 2L))) {
-            assertThat(holds(new Kernel(List.of()).count(W, sum, weights, points).formula())).as("%s", weights).isTrue();
+            assertThat(holds(
+                            new Kernel(List.of()).count(W, sum, weights, points).formula()))
+                    .as("%s", weights)
+                    .isTrue();
         }
-        assertTrueAndTight(new Kernel(List.of()).count(W, sum, List.of(1L, -1L), points).formula());
+        assertTrueAndTight(
+                new Kernel(List.of()).count(W, sum, List.of(1L, -1L), points).formula());
         assertRefused("each point needs one weight", () -> kernel.count(W, sum, List.of(1L), points));
     }
 

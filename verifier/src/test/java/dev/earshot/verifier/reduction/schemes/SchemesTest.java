@@ -85,7 +85,7 @@ class SchemesTest {
                 schemes.witness(some),
                 schemes.bounds(anySide(random).count()),
                 schemes.everybody(anySide(random)),
-                schemes.another(sides, random.nextInt(1, Math.max(2, 4 - sides.size()))),
+                schemes.another(anySide(random), random.nextInt(1, 3)),
                 schemes.overlap(sides, points, random.nextInt(1, sides.size() + points + 1)),
                 schemes.overlap(sides, weights, random.nextInt(1, heaviest + 1)));
     }
