@@ -19,6 +19,8 @@ class SiblingSourcesTest {
     private static final String BODY = " { public void specify(Spec<Still> spec) {} }";
     private static final String UNUSED = "own.More is a specification that nothing uses";
 
+    private static final String GENERIC = " implements Specification<P> { public void specify(Spec<P> s) {} }";
+
     @TempDir
     Path folder;
 
@@ -82,6 +84,31 @@ class SiblingSourcesTest {
         assertRefused(UNUSED, "Still.java");
     }
 
+    /** The last declaration is that of More; each of the others is in a file that is not named like it. */
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "abstract class Base<V, P>" + GENERIC + "|class More extends Base<Integer, Still> {}",
+                "interface Base<P> extends Specification<P> { default void specify(Spec<P> s) {} }"
+                        + "|class More implements Base<Still> {}",
+                "abstract class Base<P>" + GENERIC
+                        + "|abstract class Mid extends Base<Still> {}|class More extends Mid {}",
+                "abstract class Base<P>" + GENERIC + " class More extends Base<Still> {}",
+                "class Kit { abstract static class Base<P>" + GENERIC + " }"
+                        + "|abstract class Mid<P, V> extends Kit.Base<V> {}|class More extends Mid<Integer, Still> {}"
+            })
+    void so_are_those_of_any_hierarchy_that_resolves_to_a_specification_of_the_class(String declarations)
+            throws IOException {
+        write("Still.java", text("Still", "1"));
+        String[] files = declarations.split("\\|", -1);
+        for (int i = 0; i < files.length; i++) {
+            write(i == files.length - 1 ? "More.java" : "Part" + i + ".java", HEAD + files[i]);
+        }
+
+        assertRefused(UNUSED, "Still.java");
+    }
+
     @Tag("medium")
     @Test
     void so_are_those_of_a_class_that_is_not_named_like_its_file() throws IOException {
@@ -131,6 +158,17 @@ class SiblingSourcesTest {
         write("Torn.java", text("Still", "2").substring(0, text("Still", "2").indexOf("spec.invariant")));
         write("._Still.java", "\0\5\26\7 Mac OS X");
         write("Deep.java", HEAD + "class Deep { Spec<Still> s = " + "(".repeat(100_000) + "; }");
+
+        assertExit(0, sample(folder, "Still.java"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_class_that_has_the_process_as_another_type_argument_does_not_specify_it() throws IOException {
+        String base = "abstract class Base<V, P>" + GENERIC;
+        write("Still.java", text("Still", "1") + base + " class Other extends Base<Still, String> {}");
+        write("Broken.java", HEAD + "class Broken extends Base<Still, String> { Missing field; }");
+        write("Cycle.java", HEAD + "class Cycle<P> extends Cycle<Still> implements Comparable<Still> {}");
 
         assertExit(0, sample(folder, "Still.java"));
     }

@@ -2,6 +2,7 @@ package dev.earshot.cli.sources;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -32,25 +34,31 @@ final class CompilationUnits {
         for (SourceFile file : sources.named()) {
             units.put(file.path(), file);
             Collection<SourceFile> siblings = sources.inPackage(file.packageName());
-            Set<String> subjects = subjects(file, siblings);
+            Map<String, SourceFile> subjects = subjects(file, siblings);
+            List<SourceFile> files = new ArrayList<>(List.of(file));
             for (SourceFile sibling : siblings) {
                 if (sibling.simpleName().equals(file.simpleName())) {
                     if (sibling.problem().isPresent()) {
                         units.put(file.path(), sibling);
                     }
-                } else if (subjects.stream()
-                        .anyMatch(
-                                subject -> specifies(sibling, subject) || inheritsClaims(sibling, subject, siblings))) {
-                    units.put(sibling.path(), sibling);
+                } else {
+                    files.add(sibling);
+                    if (subjects.keySet().stream().anyMatch(subject -> specifies(sibling, subject))) {
+                        units.put(sibling.path(), sibling);
+                    }
                 }
             }
+            subjects.forEach((subject, home) -> new SpecificationHeirs(home, subject, files, this::outline)
+                    .files()
+                    .forEach(heir -> units.putIfAbsent(heir.path(), heir)));
         }
         return List.copyOf(units.values());
     }
 
-    /** The classes of the file that could be protocols, and those in the package whose claims they could inherit. */
-    private Set<String> subjects(SourceFile file, Collection<SourceFile> siblings) {
-        Set<String> subjects = new HashSet<>(outline(file).concreteSubclasses());
+    /** The classes of the file that could be protocols, and those in the package whose claims they could inherit, with their files. */
+    private Map<String, SourceFile> subjects(SourceFile file, Collection<SourceFile> siblings) {
+        Map<String, SourceFile> subjects = new TreeMap<>();
+        outline(file).concreteSubclasses().forEach(name -> subjects.put(name, file));
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(outline(file).superclasses());
         while (!open.isEmpty()) {
@@ -58,7 +66,7 @@ final class CompilationUnits {
             for (SourceFile sibling : siblings) {
                 if (sibling.simpleName().equals(name) && seen.add(name)) {
                     if (outline(sibling).concreteSubclasses().contains(name)) {
-                        subjects.add(name);
+                        subjects.putIfAbsent(name, sibling);
                     }
                     open.addAll(outline(sibling).superclasses());
                 }
@@ -81,27 +89,6 @@ final class CompilationUnits {
         return outline.hasErrors()
                 && !outline.declares(subject)
                 && text.replaceAll("\\s", "").contains("Specification<" + subject + ">");
-    }
-
-    /** Whether it extends a generic specification of the package for the subject. */
-    private boolean inheritsClaims(SourceFile sibling, String subject, Collection<SourceFile> siblings) {
-        if (!sibling.unescapedText().contains(subject)) {
-            return false;
-        }
-        Set<String> seen = new HashSet<>();
-        Deque<String> open = new ArrayDeque<>(outline(sibling).superclassesFor(subject));
-        while (!open.isEmpty()) {
-            String name = open.remove();
-            for (SourceFile parent : siblings) {
-                if (parent.simpleName().equals(name) && seen.add(name)) {
-                    if (outline(parent).hasSpecification()) {
-                        return true;
-                    }
-                    open.addAll(outline(parent).superclasses());
-                }
-            }
-        }
-        return false;
     }
 
     private SourceOutline outline(SourceFile file) {

@@ -25,7 +25,7 @@ final class SourceOutline {
     private final Set<String> concrete = new HashSet<>();
     private final Set<String> extended = new HashSet<>();
     private final List<Tree> specified = new ArrayList<>();
-    private final List<ParameterizedTypeTree> genericSuperclasses = new ArrayList<>();
+    private final List<ClassHeader> headers = new ArrayList<>();
     private final List<TypeParameterTree> variables = new ArrayList<>();
     private final boolean hasErrors;
 
@@ -73,19 +73,37 @@ final class SourceOutline {
                                 simpleName(type).equals(name) && (type instanceof MemberSelectTree || !declares(name)));
     }
 
-    /** Whether it has a {@code Specification} of anything. */
-    boolean hasSpecification() {
-        return !specified.isEmpty();
+    /** Its classes that have a name, nested ones included. */
+    List<ClassHeader> headers() {
+        return headers;
     }
 
-    /** The generic classes that it extends with this class as their first argument, as in {@code extends Agreeing<Vote>}. */
-    List<String> superclassesFor(String name) {
-        return genericSuperclasses.stream()
-                .filter(type -> type.getTypeArguments().stream()
-                        .limit(1)
-                        .anyMatch(it -> simpleName(it).equals(name)))
-                .map(SourceOutline::simpleName)
-                .toList();
+    private static ClassHeader header(ClassTree type, String outermost) {
+        return new ClassHeader(
+                type.getSimpleName().toString(),
+                outermost,
+                type.getKind() != Tree.Kind.INTERFACE
+                        && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT),
+                type.getTypeParameters().stream()
+                        .map(it -> new ClassHeader.Variable(it.getName().toString(), typeNames(it.getBounds())))
+                        .toList(),
+                typeNames(Stream.<Tree>concat(
+                                Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
+                        .toList()));
+    }
+
+    private static List<ClassHeader.TypeName> typeNames(List<? extends Tree> types) {
+        return types.stream().map(SourceOutline::typeName).toList();
+    }
+
+    private static ClassHeader.TypeName typeName(Tree type) {
+        if (type instanceof AnnotatedTypeTree annotated) {
+            return typeName(annotated.getUnderlyingType());
+        }
+        return new ClassHeader.TypeName(
+                erased(type) instanceof MemberSelectTree qualified ? simpleName(qualified.getExpression()) : "",
+                simpleName(type),
+                type instanceof ParameterizedTypeTree generic ? typeNames(generic.getTypeArguments()) : List.of());
     }
 
     private Stream<Tree> withBounds(Tree type) {
@@ -114,20 +132,29 @@ final class SourceOutline {
     }
 
     private final class Collector extends TreeScanner<@Nullable Void, @Nullable Void> {
+        private String outermost = "";
+        private int depth;
+
         @Override
         public @Nullable Void visitClass(ClassTree type, @Nullable Void unused) {
             String name = type.getSimpleName().toString();
             declared.add(name);
+            if (depth == 0) {
+                outermost = name;
+            }
+            if (!name.isEmpty()) {
+                headers.add(header(type, outermost));
+            }
             if (type.getExtendsClause() != null) {
                 extended.add(simpleName(type.getExtendsClause()));
-                if (type.getExtendsClause() instanceof ParameterizedTypeTree generic) {
-                    genericSuperclasses.add(generic);
-                }
                 if (!type.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
                     concrete.add(name);
                 }
             }
-            return super.visitClass(type, null);
+            depth++;
+            super.visitClass(type, null);
+            depth--;
+            return null;
         }
 
         @Override

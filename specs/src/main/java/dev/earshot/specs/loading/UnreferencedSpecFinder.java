@@ -10,7 +10,6 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +71,7 @@ public final class UnreferencedSpecFinder {
                 .toList();
         SpecificationLookup.all(process).forEach(type -> pools.putAll(UnusedSpecifications.reachedFrom(type)));
         candidates.forEach(this::examine);
-        pools.forEach(this::examineHeir);
+        pools.keySet().forEach(this::examineHeir);
         return found.stream().distinct().sorted().toList();
     }
 
@@ -116,19 +115,14 @@ public final class UnreferencedSpecFinder {
         }
     }
 
-    /** A class that only inherits {@code specify}, as {@code Claims extends Agreeing<Vote>} does, names no specification. */
-    private void examineHeir(String name, ConstantPool pool) {
-        if (subjects.stream()
-                .noneMatch(subject -> pool.mentions("<L" + subject.getName().replace('.', '/')))) {
-            return;
-        }
+    /** A concrete class specifies what its supertypes resolve to, although its own file may name neither that nor {@code Spec}. */
+    private void examineHeir(String name) {
         try {
             Class<?> type = Class.forName(name, false, process.getClassLoader());
             if (!Modifier.isAbstract(type.getModifiers())
                     && !type.isAnonymousClass()
                     && Specification.class.isAssignableFrom(type)
-                    && type.getGenericSuperclass() instanceof ParameterizedType parent
-                    && subjects.contains(UnusedSpecifications.subjectOf(parent))
+                    && subjects.contains(SpecifiedType.of(type))
                     && !hasOwner(type)
                     && !isCalled(type)) {
                 found.add(name);
