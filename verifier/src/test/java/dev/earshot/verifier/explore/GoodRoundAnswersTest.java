@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What must not be taken for a run that blocks, and what must not be taken for enough good rounds. */
 @Tag("medium")
@@ -31,8 +33,16 @@ class GoodRoundAnswersTest {
         return "spec.termination(\"ends\")." + rounds + ".then(\"done\", Consensus.allDecided());";
     }
 
+    private static String byMajority(String goal) {
+        return "spec.termination(\"ends\").when(PerRound.majority()).then(\"done\", g -> " + goal + ");";
+    }
+
     private static Sketch sketch(String name, String update, String claims) {
         return new Sketch(name, "int x; int t;", "x = input;", BROADCAST, update, claims);
+    }
+
+    private static Sketch byPosition(String name, String update, String claims) {
+        return new Sketch(name, "int t;", "", "out.broadcast(position());", update, claims);
     }
 
     @BeforeAll
@@ -83,6 +93,32 @@ class GoodRoundAnswersTest {
                                 "flickers",
                                 "t = 1 - t;",
                                 "spec.termination(\"ends\").then(\"odd\", g -> g.forAll(p -> p.t == 1));"),
+                        byPosition(
+                                "election",
+                                "if (in.isMajority()) t = in.min() < position() ? 2 : 1;",
+                                byMajority("g.count(p -> p.t == 1) == 1 && g.count(p -> p.t == 2) == g.n() - 1")),
+                        sketch(
+                                "collector",
+                                "if (position() == 0 && in.isMajority() && in.has(Pid.of(1))) decide(0);",
+                                "spec.termination(\"ends\").when(\"p1 is heard\", g -> g.exists(p -> 2 * g.heardCount(p) > g.n() && g.heard(p, g.at(Pid.of(1))))).then(\"done\", g -> g.exists(p -> p.decided()));"),
+                        byPosition(
+                                "two copies",
+                                "if (in.isComplete() || (in.isMajority() && in.min() == position())) decide(0);",
+                                byMajority("g.count(p -> p.decided()) >= 2")),
+                        sketch("looks up", "if (in.has(id())) decide(0);", byMajority("g.at(Pid.of(0)).decided()")),
+                        sketch(
+                                "some wait",
+                                "if (in.isComplete()) decide(0);",
+                                byMajority("g.exists(p -> p.decided())")),
+                        sketch(
+                                "most wait",
+                                "if (in.isComplete()) decide(0);",
+                                byMajority("2 * g.count(p -> p.decided()) > g.n()")),
+                        sketch("some listen", "if (in.has(id())) decide(0);", byMajority("g.exists(p -> p.decided())")),
+                        sketch(
+                                "most listen",
+                                "if (in.has(id())) decide(0);",
+                                byMajority("2 * g.count(p -> p.decided()) > g.n()")),
                         sketch(
                                 "too strong",
                                 leads,
@@ -91,11 +127,15 @@ class GoodRoundAnswersTest {
     }
 
     private static TerminationDiagnosis answer(String name) {
+        return answer(name, 2);
+    }
+
+    private static TerminationDiagnosis answer(String name, int n) {
         Protocol<?> protocol = protocols.get(name);
         TerminationFindings findings =
                 new TerminationFindings(protocol.spec().terminations().get(0));
         findings.search(
-                protocol, Sketch.among(2).withBudget(new ExplorationOptions.Budget(5_000, 1L << 28, Optional.empty())));
+                protocol, Sketch.among(n).withBudget(new ExplorationOptions.Budget(5_000, 1L << 28, Optional.empty())));
         return findings.diagnosis(new Trial.None());
     }
 
@@ -191,6 +231,29 @@ class GoodRoundAnswersTest {
     @Test
     void a_crashed_leader_does_not_count_beside_the_live_one() {
         assertThat(answer("leader").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "collector", "looks up"})
+    void nothing_is_said_of_a_goal_that_depends_on_the_crashed_processes(String name) {
+        TerminationDiagnosis answer = answer(name, 3);
+
+        assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
+        assertThat(answer.evidence())
+                .contains(
+                        "for n=3, whether the goal is reached after a crash depends on how it counts the crashed processes");
+    }
+
+    @Test
+    void a_live_process_does_not_count_again_for_a_crashed_one() {
+        assertThat(answer("two copies", 3).answer()).isEqualTo(Answer.BLOCKS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"some", "most"})
+    void that_some_or_most_decide_is_judged_among_the_live_processes(String who) {
+        assertThat(answer(who + " wait", 3).answer()).isEqualTo(Answer.BLOCKS);
+        assertThat(answer(who + " listen", 3).answer()).isEqualTo(Answer.TOO_WEAK);
     }
 
     @Test

@@ -11,10 +11,13 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A state whose quantifiers and counts pass over the crashed processes.
  *
+ * @param n what the state gives as the size of the group
+ * @param onCrashed is run when a crashed process is looked up
  * @param <P> the processes
  */
 @NullMarked
-record LiveProcesses<P extends RoundProcess<?, ?>>(Global<P> all, PidSet live) implements Global<P> {
+record LiveProcesses<P extends RoundProcess<?, ?>>(Global<P> all, PidSet live, int n, Runnable onCrashed)
+        implements Global<P> {
     @Override
     public boolean forAll(Condition<P> condition) {
         return all.forAll(p -> !live.contains(p.id()) || condition.holds(p));
@@ -41,11 +44,6 @@ record LiveProcesses<P extends RoundProcess<?, ?>>(Global<P> all, PidSet live) i
     }
 
     @Override
-    public int n() {
-        return all.n();
-    }
-
-    @Override
     public int round() {
         return all.round();
     }
@@ -62,6 +60,9 @@ record LiveProcesses<P extends RoundProcess<?, ?>>(Global<P> all, PidSet live) i
 
     @Override
     public P at(Pid pid) {
+        if (!live.contains(pid)) {
+            onCrashed.run();
+        }
         return all.at(pid);
     }
 

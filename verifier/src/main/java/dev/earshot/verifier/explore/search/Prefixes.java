@@ -1,7 +1,7 @@
 package dev.earshot.verifier.explore.search;
 
+import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
@@ -21,6 +21,7 @@ import dev.earshot.verifier.explore.symmetry.InitialStates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -132,10 +133,10 @@ final class Prefixes<P extends RoundProcess<?, ?>> {
         return holds(phases.links().size() - 1, state);
     }
 
-    /** Whether the goal holds of these processes, if it says nothing of the others. */
-    boolean isGoalAmong(PidSet live, int[] state) {
+    /** Whether the goal holds of this view of the state. */
+    boolean isGoal(int[] state, UnaryOperator<Global<P>> view) {
         GoodPhases.Link<P> goal = phases.links().get(phases.links().size() - 1);
-        return holds(goal, all -> goal.claim().holds(new LiveProcesses<>(all, live)), state);
+        return holds(goal, all -> goal.claim().holds(view.apply(all)), state);
     }
 
     /** Whether the claim of a good round holds. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,8 +29,8 @@ import org.jspecify.annotations.NullMarked;
  * from any other cycle, a fair coin escapes.
  *
  * <p>Processes may crash only where the good rounds tolerate that: for each good round, some round of the cycle satisfies
- * its conditions although nobody hears them. A crashed process still listens in the model, and is not blamed if it alone
- * misses the goal.
+ * its conditions although nobody hears them. A crashed process still listens in the model, so {@link GoalAfterCrashes}
+ * judges the goal.
  *
  * @param <P> the process
  */
@@ -75,26 +76,8 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                     || layout.coordinatorOf(to) == (layout.coordinatorOf(from) + 1) % n;
         }
 
-        /**
-         * Whether the goal holds, or would but for the crashed processes. A goal such as "one leads" needs them left out, and
-         * "n have decided" needs them to be like a live one.
-         */
-        boolean isGoal(int[] state) {
-            return prefixes.isGoal(state)
-                    || (live != everybody
-                            && (prefixes.isGoalAmong(PidSet.ofBits(live), state)
-                                    || prefixes.isGoal(withStandIns(state))));
-        }
-
-        private int[] withStandIns(int[] state) {
-            int[] replaced = state.clone();
-            int locals = plan.layout().locals();
-            for (int p = 0; p < n; p++) {
-                if ((live >>> p & 1) == 0) {
-                    replaced[locals + p] = state[locals + Integer.numberOfTrailingZeros(live)];
-                }
-            }
-            return replaced;
+        GoalAfterCrashes goal(int[] state) {
+            return GoalAfterCrashes.of(prefixes, PidSet.ofBits(live), state);
         }
     }
 
@@ -114,23 +97,28 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
             return new StableRuns.Unknown("the code asks for the coordinators of several phases at once");
         }
         Optional<String> unknown = Optional.empty();
+        boolean dependsOnCrashed = false;
         boolean needsLuck = false;
         boolean isOfAllStarts = true;
         boolean isOfSomeStart = true;
         for (int live : liveSets()) {
             Stable network = new Stable(live);
-            Closure<P> closure = new Closure<>(prefixes, network, network::isGoal);
+            Closure<P> closure =
+                    new Closure<>(prefixes, network, state -> network.goal(state) == GoalAfterCrashes.REACHED);
             while (closure.grow()) {
                 Graph whole = closure.whole();
                 int[] component = whole.components();
                 BitSet open = whole.left(component);
                 Map<Integer, Boolean> tolerates = new HashMap<>();
-                Optional<List<Graph.Edge>> cycle = closure.cycle(
-                        whole,
-                        component,
-                        node -> !open.get(component[node])
-                                && tolerates.computeIfAbsent(
-                                        component[node], number -> tolerates(live, closure.graph, component, number)));
+                IntPredicate isTrap = node -> !open.get(component[node])
+                        && tolerates.computeIfAbsent(
+                                component[node], number -> tolerates(live, states(closure.graph, component, number)));
+                Map<Integer, Boolean> misses = new HashMap<>();
+                IntPredicate isMissed = node -> misses.computeIfAbsent(
+                        component[node],
+                        number -> states(closure.graph, component, number).stream()
+                                .allMatch(state -> network.goal(state) == GoalAfterCrashes.MISSED));
+                Optional<List<Graph.Edge>> cycle = closure.cycle(whole, component, isTrap.and(isMissed));
                 if (cycle.isPresent() && !closure.graph.hasThrown()) {
                     return new StableRuns.Block(
                             prefixes.lasso(closure.graph, cycle.get())
@@ -138,6 +126,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                             PidSet.ofBits(everybody & ~live),
                             live != everybody && unknown.isEmpty() && isOfAllStarts && prefixes.areAll());
                 }
+                dependsOnCrashed |= closure.cycle(whole, component, isTrap).isPresent();
                 needsLuck |= closure.cycle(whole, component, node -> open.get(component[node]))
                         .isPresent();
             }
@@ -153,6 +142,10 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         }
         if (unknown.isPresent()) {
             return new StableRuns.Unknown(unknown.get());
+        }
+        if (dependsOnCrashed) {
+            return new StableRuns.Unknown(
+                    "whether the goal is reached after a crash depends on how it counts the crashed processes");
         }
         return isOfSomeStart ? new StableRuns.End(needsLuck, isOfAllStarts) : new StableRuns.OutOfBudget();
     }
@@ -176,11 +169,14 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         return sets;
     }
 
-    private boolean tolerates(int live, RoundGraph<P> graph, int[] component, int number) {
-        List<int[]> states = IntStream.range(0, component.length)
+    private List<int[]> states(RoundGraph<P> graph, int[] component, int number) {
+        return IntStream.range(0, component.length)
                 .filter(node -> component[node] == number)
                 .mapToObj(graph::state)
                 .toList();
+    }
+
+    private boolean tolerates(int live, List<int[]> states) {
         return live == everybody
                 || IntStream.range(0, goodRounds.size())
                         .allMatch(link -> states.stream()

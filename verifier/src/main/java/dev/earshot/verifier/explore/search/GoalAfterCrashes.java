@@ -1,0 +1,43 @@
+package dev.earshot.verifier.explore.search;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What can be said of a goal in a state in which some processes have crashed.
+ *
+ * <p>The goal is asked of the live processes alone. It does not say whether its {@code n()} includes the crashed ones: that
+ * of "a majority has decided" does, and that of "n - 1 follow" does not. So it is asked with both numbers, and the answer
+ * counts only if it is the same, and no crashed process was looked up.
+ */
+@NullMarked
+enum GoalAfterCrashes {
+    /** It holds of the live processes. */
+    REACHED,
+
+    /** It holds neither of the live processes nor of the whole group, so a replay of the run misses it too. */
+    MISSED,
+
+    /** It depends on the crashed processes, or on whether they count. */
+    UNKNOWN;
+
+    static <P extends RoundProcess<?, ?>> GoalAfterCrashes of(Prefixes<P> prefixes, PidSet live, int[] state) {
+        int n = prefixes.plan.setup().n();
+        if (live.size() == n) {
+            return prefixes.isGoal(state) ? REACHED : MISSED;
+        }
+        AtomicBoolean readsCrashed = new AtomicBoolean();
+        Runnable onCrashed = () -> readsCrashed.set(true);
+        boolean holds = prefixes.isGoal(state, all -> new LiveProcesses<>(all, live, n, onCrashed));
+        if (holds != prefixes.isGoal(state, all -> new LiveProcesses<>(all, live, live.size(), onCrashed))
+                || readsCrashed.get()) {
+            return UNKNOWN;
+        }
+        if (holds) {
+            return REACHED;
+        }
+        return prefixes.isGoal(state) ? UNKNOWN : MISSED;
+    }
+}
