@@ -120,6 +120,10 @@ class GoodRoundAnswersTest {
                                 "if (in.has(id())) decide(0);",
                                 byMajority("2 * g.count(p -> p.decided()) > g.n()")),
                         sketch(
+                                "hears itself",
+                                "if (in.isComplete()) decide(0);",
+                                "spec.assume(\"itself\", g -> g.forAll(p -> g.heard(p, p)));" + WHEN_NOT_EMPTY),
+                        sketch(
                                 "too strong",
                                 leads,
                                 ends("then(\"early\", Consensus.allDecided()).when(PerRound.complete())"))),
@@ -189,8 +193,9 @@ class GoodRoundAnswersTest {
 
         assertThat(answer.headline()).isEqualTo("the algorithm blocks after p1 has crashed");
         assertThat(answer.evidence())
-                .contains("the good rounds can be met although nobody hears p1; without a crash, a stable network"
-                        + " suffices in this group");
+                .contains(
+                        "the good rounds can be met although no live process hears p1; without a crash, a stable network"
+                                + " suffices in this group");
     }
 
     @Test
@@ -254,6 +259,21 @@ class GoodRoundAnswersTest {
     void that_some_or_most_decide_is_judged_among_the_live_processes(String who) {
         assertThat(answer(who + " wait", 3).answer()).isEqualTo(Answer.BLOCKS);
         assertThat(answer(who + " listen", 3).answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void a_process_can_crash_although_it_is_assumed_to_hear_itself() {
+        assertThat(answer("hears itself").headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+    }
+
+    @Test
+    void an_answer_says_which_crashes_were_searched() {
+        assertThat(answer("turns").evidence())
+                .endsWith(
+                        "once all processes hear each other and coordinate in turn, they reach the goal from every reachable state for n=2",
+                        "no crash was searched");
+        assertThat(answer("listener").evidence())
+                .endsWith("only crashes that the assumptions and the good rounds tolerate were searched");
     }
 
     @Test

@@ -3,12 +3,10 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
-import dev.earshot.verifier.explore.state.MaskSet;
 import dev.earshot.verifier.explore.state.Product;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * from any other cycle, a fair coin escapes.
  *
  * <p>Processes may crash only where the good rounds tolerate that: for each good round, some round of the cycle satisfies
- * its conditions although nobody hears them. A crashed process still listens in the model, so {@link GoalAfterCrashes}
+ * its conditions although no other process hears them. A crashed process still listens in the model, so {@link GoalAfterCrashes}
  * judges the goal.
  *
  * @param <P> the process
@@ -46,24 +44,26 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
     /** Whether the assumptions have forbidden a round in which all hear each other. */
     private boolean isForbidden;
 
-    /** Everybody hears exactly these processes. */
+    /** What the assumptions allow in a state, and what a good round does. */
+    private record Allowed(List<Product> assumed, List<Product> good) {}
+
+    /** Only these processes are heard by others. */
     private final class Stable implements RoundGraph.Network {
         private final int live;
-        private final List<Product> hearing;
+        private final StableHearing hearing;
 
         Stable(int live) {
-            MaskSet[] sets = new MaskSet[n];
-            Arrays.fill(sets, MaskSet.only(n, live));
             this.live = live;
-            this.hearing = List.of(new Product(sets, false));
+            this.hearing = new StableHearing(n, live);
         }
 
         @Override
         public List<Product> hearing(int[] state, int position) {
-            boolean isAllowed = allows(assumed.of(state), live);
+            List<Product> allowed = hearing.within(assumed.of(state));
             // where processes have crashed already, another set of live ones stands for the state
-            isForbidden |= !isAllowed && live == everybody && plan.layout().aliveOf(state) == everybody;
-            return isAllowed ? hearing : List.of();
+            isForbidden |=
+                    allowed.isEmpty() && live == everybody && plan.layout().aliveOf(state) == everybody;
+            return allowed;
         }
 
         /** As when the algorithm runs, a crashed process has its turns too. */
@@ -101,7 +101,8 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         boolean needsLuck = false;
         boolean isOfAllStarts = true;
         boolean isOfSomeStart = true;
-        for (int live : liveSets()) {
+        List<Integer> liveSets = liveSets();
+        for (int live : liveSets) {
             Stable network = new Stable(live);
             Closure<P> closure =
                     new Closure<>(prefixes, network, state -> network.goal(state) == GoalAfterCrashes.REACHED);
@@ -124,7 +125,11 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                             prefixes.lasso(closure.graph, cycle.get())
                                     .checked(any -> plan.setup().assumptions()),
                             PidSet.ofBits(everybody & ~live),
-                            live != everybody && unknown.isEmpty() && isOfAllStarts && prefixes.areAll());
+                            live != everybody
+                                    && !isForbidden
+                                    && unknown.isEmpty()
+                                    && isOfAllStarts
+                                    && prefixes.areAll());
                 }
                 dependsOnCrashed |= closure.cycle(whole, component, isTrap).isPresent();
                 needsLuck |= closure.cycle(whole, component, node -> open.get(component[node]))
@@ -147,7 +152,9 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
             return new StableRuns.Unknown(
                     "whether the goal is reached after a crash depends on how it counts the crashed processes");
         }
-        return isOfSomeStart ? new StableRuns.End(needsLuck, isOfAllStarts) : new StableRuns.OutOfBudget();
+        return isOfSomeStart
+                ? new StableRuns.End(needsLuck, isOfAllStarts, liveSets.size() > 1)
+                : new StableRuns.OutOfBudget();
     }
 
     /** All processes, and then the smaller sets with which each good round is possible in some reachable state. */
@@ -155,14 +162,14 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         List<Integer> sets =
                 new ArrayList<>(IntStream.range(1, everybody).boxed().toList());
         for (int link = 0; link < goodRounds.size() && !sets.isEmpty(); link++) {
-            Set<List<Product>> possible = new HashSet<>();
+            Set<Allowed> possible = new HashSet<>();
             for (int number = 0; number < prefixes.size(); number++) {
                 int[] state = prefixes.state(number);
                 if (isPlaceOf(link, state)) {
-                    possible.add(goodRounds.get(link).of(state));
+                    possible.add(allowed(link, state));
                 }
             }
-            sets.removeIf(live -> possible.stream().noneMatch(hearing -> allows(hearing, live)));
+            sets.removeIf(live -> possible.stream().noneMatch(allowed -> isGood(allowed, live)));
         }
         sets.sort(Comparator.comparingInt(Integer::bitCount).reversed());
         sets.add(0, everybody);
@@ -180,8 +187,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         return live == everybody
                 || IntStream.range(0, goodRounds.size())
                         .allMatch(link -> states.stream()
-                                .anyMatch(state -> isPlaceOf(link, state)
-                                        && allows(goodRounds.get(link).of(state), live)));
+                                .anyMatch(state -> isPlaceOf(link, state) && isGood(allowed(link, state), live)));
     }
 
     private boolean isPlaceOf(int link, int[] state) {
@@ -189,9 +195,11 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 == plan.rounds().order().inPhases(link);
     }
 
-    private boolean allows(List<Product> hearing, int live) {
-        int[] heard = new int[n];
-        Arrays.fill(heard, live);
-        return hearing.stream().anyMatch(product -> product.contains(heard));
+    private Allowed allowed(int link, int[] state) {
+        return new Allowed(assumed.of(state), goodRounds.get(link).of(state));
+    }
+
+    private boolean isGood(Allowed allowed, int live) {
+        return new StableHearing(n, live).meets(allowed.assumed(), allowed.good());
     }
 }

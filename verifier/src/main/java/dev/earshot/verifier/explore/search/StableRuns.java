@@ -12,13 +12,14 @@ public sealed interface StableRuns {
      *
      * @param needsLuck whether they do so only with probability 1, since coins can prevent it for ever
      * @param isOfAllStarts whether the budget sufficed for every start that was reached
+     * @param hasCrashes whether any crash was searched
      */
-    record End(boolean needsLuck, boolean isOfAllStarts) implements StableRuns {}
+    record End(boolean needsLuck, boolean isOfAllStarts, boolean hasCrashes) implements StableRuns {}
 
     /**
      * This executed lasso misses the goal, however coins fall in its loop.
      *
-     * @param crashed those whom nobody hears in the loop
+     * @param crashed those whom no other process hears in the loop
      * @param needsCrash whether it is known that no run of this group blocks without a crash
      */
     record Block(Trace lasso, PidSet crashed, boolean needsCrash) implements StableRuns {}

@@ -37,6 +37,7 @@ public final class TerminationFindings {
     private Optional<Trace> never = Optional.empty();
     private Optional<StableRuns.Block> block = Optional.empty();
     private boolean needsLuck;
+    private boolean hasCrashes;
     private boolean mayBeTold;
 
     /** Why a group may need more than any number of repetitions. */
@@ -90,6 +91,7 @@ public final class TerminationFindings {
         if (found instanceof StableRuns.End end) {
             stable.add(n, isWhole && end.isOfAllStarts());
             needsLuck |= end.needsLuck();
+            hasCrashes |= end.hasCrashes();
         } else if (found instanceof StableRuns.Block blocked) {
             block = Optional.of(blocked);
         } else if (found instanceof StableRuns.Unknown unknown) {
@@ -155,7 +157,7 @@ public final class TerminationFindings {
         if (never.isPresent()) {
             return doubtOfStableRuns.isPresent() || stable.isEmpty()
                     ? wording.never(never.get(), doubtOfStableRuns.orElse(OUT_OF_BUDGET))
-                    : wording.tooWeak(never.get(), stable, needsLuck);
+                    : wording.tooWeak(never.get(), stable, needsLuck, hasCrashes);
         }
         if (trial instanceof Trial.Refuted refuted) {
             return wording.undecided(times + (times == 1 ? " time is" : " times are") + " too few for n=" + refuted.n()

@@ -87,14 +87,21 @@ public final class TerminationWording {
         return phases.links().get(phases.links().size() - 1);
     }
 
-    TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck) {
-        String ofStable = "once the live processes hear each other and coordinate in turn, they reach the goal "
+    TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck, boolean hasCrashes) {
+        String ofStable = "once " + (hasCrashes ? "the live" : "all")
+                + " processes hear each other and coordinate in turn, they reach the goal "
                 + (needsLuck ? "with probability 1, " : "") + stable.text();
+        List<String> evidence = List.of(
+                ofGoodRounds(lasso),
+                ofStable,
+                hasCrashes
+                        ? "only crashes that the assumptions and the good rounds tolerate were searched"
+                        : "no crash was searched");
         return needsLuck
                 ? withLasso(
                         Answer.NEEDS_LUCK,
                         "no number of good rounds suffices, since coins can fall badly every time",
-                        List.of(ofGoodRounds(lasso), ofStable),
+                        evidence,
                         "claim a goal that does not depend on coins, or state with from(…) the lucky states from which the"
                                 + " good rounds suffice",
                         lasso,
@@ -102,7 +109,7 @@ public final class TerminationWording {
                 : withLasso(
                         Answer.TOO_WEAK,
                         "the good rounds never suffice, but a stable network does",
-                        List.of(ofGoodRounds(lasso), ofStable),
+                        evidence,
                         "the conditions are too weak; add a when(…) that the loop does not satisfy",
                         lasso,
                         PidSet.empty());
@@ -136,7 +143,7 @@ public final class TerminationWording {
                 + (crashed.isEmpty() ? "all" : "the live") + " processes hear each other"
                 + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
         if (!crashed.isEmpty()) {
-            evidence.add("the good rounds can be met although nobody hears " + names(crashed)
+            evidence.add("the good rounds can be met although no live process hears " + names(crashed)
                     + (block.needsCrash() ? "; without a crash, a stable network suffices in this group" : ""));
         }
         if (lasso.protocol().filter(it -> mayBeTold(it, lasso, crashed)).isPresent()) {
