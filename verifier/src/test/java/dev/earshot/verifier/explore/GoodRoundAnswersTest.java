@@ -124,6 +124,14 @@ class GoodRoundAnswersTest {
                                 "if (in.isComplete()) decide(0);",
                                 "spec.assume(\"itself\", g -> g.forAll(p -> g.heard(p, p)));" + WHEN_NOT_EMPTY),
                         sketch(
+                                "stuck",
+                                "if (in.isEmpty()) t = 1; if (t == 0 && in.has(id())) decide(0);",
+                                ends("from(\"free\", g -> g.none(p -> p.t == 1)).when(PerRound.nonEmpty())")),
+                        sketch(
+                                "stuck or waits",
+                                "if (in.isEmpty()) t = 1; if (t == 0 && in.isComplete()) decide(0);",
+                                ends("from(\"free\", g -> g.none(p -> p.t == 1)).when(PerRound.nonEmpty())")),
+                        sketch(
                                 "too strong",
                                 leads,
                                 ends("then(\"early\", Consensus.allDecided()).when(PerRound.complete())"))),
@@ -274,6 +282,18 @@ class GoodRoundAnswersTest {
                         "no crash was searched");
         assertThat(answer("listener").evidence())
                 .endsWith("only crashes that the assumptions and the good rounds tolerate were searched");
+    }
+
+    @Test
+    void an_answer_names_the_states_to_which_the_claim_restricts_it() {
+        assertThat(answer("from").evidence())
+                .contains("2 times suffice from every reachable state where \"zero\" holds for n=2");
+        assertThat(answer("stuck").evidence())
+                .contains(
+                        "once the live processes hear each other and coordinate in turn, they reach the goal from every reachable state where \"free\" holds for n=2");
+        assertThat(answer("stuck or waits").evidence())
+                .contains(
+                        "the good rounds can be met although no live process hears p1; without a crash, a stable network suffices in this group, starting from \"free\"");
     }
 
     @Test

@@ -34,14 +34,18 @@ final class SearchedGroups {
         return sizes(whole);
     }
 
-    /** As in "from every reachable state for n=2, 3, and from the states that the budget allowed for n=4". */
-    String text() {
+    /**
+     * As in "from every reachable state for n=2, 3, and from the states that the budget allowed for n=4".
+     *
+     * @param restriction what follows the states, if only some of them are starts
+     */
+    String text(String restriction) {
         List<String> parts = new ArrayList<>();
         if (!whole.isEmpty()) {
-            parts.add("from every reachable state for " + sizes(whole));
+            parts.add("from every reachable state" + restriction + " for " + sizes(whole));
         }
         if (!partial.isEmpty()) {
-            parts.add("from the states that the budget allowed for " + sizes(partial));
+            parts.add("from the states that the budget allowed" + restriction + " for " + sizes(partial));
         }
         return String.join(", and ", parts);
     }

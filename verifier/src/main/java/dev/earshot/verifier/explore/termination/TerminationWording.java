@@ -50,7 +50,7 @@ public final class TerminationWording {
                 trial instanceof Trial.Proved proved
                         ? "it is proved that " + often + proved.reach()
                         : often
-                                + searched.text()
+                                + searched.text(whereItStarts())
                                 + (trial instanceof Trial.Open ? "; that is not proved for all n" : ""));
         if (mayBeTold && !(trial instanceof Trial.Proved)) {
             evidence.add("that is about the results that processes compute; a told result may still break the goal");
@@ -83,6 +83,12 @@ public final class TerminationWording {
                 PidSet.empty());
     }
 
+    private String whereItStarts() {
+        return phases.start()
+                .map(start -> " where \"" + start.name() + "\" holds")
+                .orElse("");
+    }
+
     private GoodPhases.Link<?> goal() {
         return phases.links().get(phases.links().size() - 1);
     }
@@ -90,7 +96,7 @@ public final class TerminationWording {
     TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck, boolean hasCrashes) {
         String ofStable = "once " + (hasCrashes ? "the live" : "all")
                 + " processes hear each other and coordinate in turn, they reach the goal "
-                + (needsLuck ? "with probability 1, " : "") + stable.text();
+                + (needsLuck ? "with probability 1, " : "") + stable.text(whereItStarts());
         List<String> evidence = List.of(
                 ofGoodRounds(lasso),
                 ofStable,
@@ -144,7 +150,12 @@ public final class TerminationWording {
                 + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
         if (!crashed.isEmpty()) {
             evidence.add("the good rounds can be met although no live process hears " + names(crashed)
-                    + (block.needsCrash() ? "; without a crash, a stable network suffices in this group" : ""));
+                    + (block.needsCrash()
+                            ? "; without a crash, a stable network suffices in this group"
+                                    + phases.start()
+                                            .map(start -> ", starting from \"" + start.name() + '"')
+                                            .orElse("")
+                            : ""));
         }
         if (lasso.protocol().filter(it -> mayBeTold(it, lasso, crashed)).isPresent()) {
             evidence.add(
