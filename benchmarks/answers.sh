@@ -78,7 +78,7 @@ edited() {
       >/dev/null 2>"$work/progress" &
     watcher=$!
     exec 3<"$work/progress"
-    waits+=("$(in_units "$(watched "$step|$closed|^waiting")")")
+    waits+=("$(in_units "$(watched "^  this step |$closed|^waiting")")")
     if ((left == count)); then
       watched 'the checks go on|^waiting' >/dev/null
       compile_without "$source" 0
@@ -128,7 +128,7 @@ copies() {
 
 export XDG_CACHE_HOME=$work/cache
 inductive=(leader-based/inductive/Synod registers/inductive/AbdRegister logs/inductive/ViewstampedReplication)
-step='step breaks it'
+step='Ctrl-C shows'
 closed=': none of '
 mkfifo "$work/progress"
 prepare 600
