@@ -1,8 +1,6 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.SynchroniserSignal;
-import dev.earshot.runtime.progress.AttemptClock;
-import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -118,10 +116,10 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case SIGNAL -> signal(from, round, progress, (SynchroniserSignal) content);
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
-                case RECONNECTED -> resetBackoff();
+                case RECONNECTED -> timer.resetBackoff();
                 case RELEASED -> release((Long) content);
                 case ROUSED -> takePart();
-                case SPARED -> lingerLonger();
+                case SPARED -> waitAnewIfQuiet();
             }
         } catch (Throwable thrown) {
             if (!failsProcess(thrown)) {
@@ -279,68 +277,24 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     }
 
     /**
-     * How far the timeout policy backs off at least, as found when the timeouts were last released.
+     * Its timer, as far as a member's recovery reads and changes it between events.
      *
      * @hidden
      */
     @Internal
-    public long largestTimeout() {
-        return largestTimeout;
+    public RoundTimer timer() {
+        return timer;
     }
 
     /**
-     * Messages may take this long. If the next timer to run out was much shorter, the round gets a longer timeout.
+     * A quiet process sets its timer anew, since the {@linkplain TimerExtension#quietWait wait} has changed.
      *
      * @hidden
      */
     @Internal
-    public void expectWait(long nanos) {
-        expect(nanos);
-        if (nanos > 0) {
-            // the policy no longer learns of longer waits
-            reportOverride();
-        }
-    }
-
-    /**
-     * From now on no timeout is shorter than this says, also in later instances.
-     *
-     * @hidden
-     */
-    @Internal
-    public void setTimeoutFloor(TimeoutFloor least) {
-        floor = least;
-    }
-
-    /**
-     * The timeout that was set last, in nanoseconds.
-     *
-     * @hidden
-     */
-    @Internal
-    public long runningTimeout() {
-        return timeout;
-    }
-
-    /**
-     * The process has its result while the member is overloaded. It waits much longer before it sends unasked.
-     *
-     * @hidden
-     */
-    @Internal
-    public void spareOthers(long time) {
+    public void restartQuietWait(long time) {
         at(time);
         on(Trigger.SPARED, context.self.index(), current, null, null);
-    }
-
-    /**
-     * How many timeouts count towards the back-off.
-     *
-     * @hidden
-     */
-    @Internal
-    public int expiredTimeouts() {
-        return timing.expired();
     }
 
     /**
@@ -351,16 +305,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public boolean hasHeardOthers() {
         return others.isAnyHeard();
-    }
-
-    /**
-     * For how long the instance has tried to decide. The caller must not change it.
-     *
-     * @hidden
-     */
-    @Internal
-    public AttemptClock attempt() {
-        return attempt;
     }
 
     /**
@@ -385,13 +329,13 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     }
 
     /**
-     * Whether the process has its result, and sends unasked after each usual timeout.
+     * Whether the process has its result, and holds back its messages.
      *
      * @hidden
      */
     @Internal
-    public boolean repeatsSoon() {
-        return isRunning() && lingersBriefly();
+    public boolean isQuiet() {
+        return isRunning() && afterwards.isQuiet();
     }
 
     /**
@@ -412,16 +356,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public boolean isAheadOfOthers() {
         return isRunning() && missesLaggards();
-    }
-
-    /**
-     * The member has put off a timer that ran out.
-     *
-     * @hidden
-     */
-    @Internal
-    public void timerPostponed() {
-        reportOverride();
     }
 
     /** Another process has put out its result. */

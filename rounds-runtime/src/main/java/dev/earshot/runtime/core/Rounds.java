@@ -3,7 +3,6 @@ package dev.earshot.runtime.core;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.SynchroniserSignal;
-import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.AttemptClock;
 import dev.earshot.runtime.progress.HastyProcesses;
 import dev.earshot.runtime.progress.ProgressRules;
@@ -24,7 +23,10 @@ import java.util.Optional;
 /**
  * The rounds of one process in one instance, one after the other: what comes for them, when they close, and what is
  * sent. All code of the author and of policies runs in here. {@link RoundMachine} adds the checks of events. The two
- * are one object, since every message passes through both.
+ * are one object, since every message passes through both. {@link RoundTimer} says for how long a round waits.
+ *
+ * <p>Each event ends in {@link #settle}, which closes rounds as long as there is reason to. The transcripts of
+ * {@code RoundTranscriptsTest} show events with their effects.
  */
 sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private enum Status {
@@ -35,15 +37,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The methods of the author, by the numbers below. */
     private static final List<String> METHODS = List.of("init", "send", "enough", "update", "output");
-
-    /** The timer of a round whose timeout is held. */
-    private static final long HELD = TimeoutPolicy.LONGEST.toNanos();
-
-    /** While instances wait for the window, a quiet process waits this many timeouts in place of one. */
-    private static final int LONGER = 32;
-
-    /** The window needs to know whether the policy backs off to this multiple of a timeout. */
-    private static final int FAR = 12;
 
     private static final int NONE = -1;
     private static final int INIT = 0;
@@ -58,8 +51,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final Inbox inbox;
     private final Outbound outbound;
     final Peers others;
-    private final AfterDecision afterwards;
+    final AfterDecision afterwards;
     final Timing timing;
+    final RoundTimer timer;
+    private final HelpNotices help;
     private final RoundOrder order;
     private final CoordinatorLookup coordinators;
     /** Made when a message first comes before its round. */
@@ -70,60 +65,28 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** The number of the current round, as the host has it. */
     int current;
     /** The place of the current round in its phase. */
-    private int kind;
+    int kind;
 
     /** Which code of the author is running. It is set around each call, and a number needs no write barrier. */
     private int running = NONE;
 
     /** Null without a synchroniser. The default one is made when the process first lags, as it agrees with the rest before. */
-    private SynchroniserAdapter pacing;
+    SynchroniserAdapter pacing;
 
     /** Null until a rule of progress may apply. */
-    private ProgressState pace;
+    ProgressState pace;
 
-    final AttemptClock attempt = new AttemptClock();
     /** Null unless some process is hasty, and the instance has not fallen back. */
     private HastyProcesses hasty;
     /** Whether another process has fallen back, or earlier instances have had to. */
     private boolean isCalled;
-    /** How long earlier instances have had to wait in a round; usually 0. */
-    private long leastWait;
-    /** How long the member now expects a round to wait; 0 unless it has bounded its instances. */
-    private long expectedWait;
-    /** How far the policy would back off when the timeouts were last released, up to {@link #FAR}. */
-    long largestTimeout;
     /** Set with the default {@link #pacing}. */
     private SwiftPacer swift;
     /** Whether the process has not sent its first messages, and waits for a place or for a word of another. */
     boolean isDormant;
 
-    /** Whether its timeouts were held after it had begun. */
-    private boolean isInterrupted;
-
-    private boolean wasHeld;
-    private boolean lingersLonger;
-
     long startedAt;
 
-    /** Null unless the member has flow control. */
-    TimeoutFloor floor;
-
-    /** The timeout that is running, and its end. */
-    long timeout;
-
-    private long deadline;
-
-    /** What the policy gave for that timeout. */
-    private long policyTimeout;
-
-    /** A bit for each rule whose help has been reported in this instance. */
-    private int reportedHelp;
-
-    /** Whether the floor has set that timeout, and not the policy. */
-    private boolean isRaised;
-
-    private boolean armed;
-    boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
     private boolean announce;
     /** Whether anybody was suspected when the machine last looked. It spares each message that question. */
@@ -148,6 +111,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.afterwards = new AfterDecision(
                 host.roundsPerPhase(), context.policy.linger(), context.regime.has(RuntimeRule.QUIET));
         this.timing = new Timing(context.timeouts, order);
+        this.help = new HelpNotices(effects);
+        this.timer = new RoundTimer(this, context, timing, help);
         this.coordinators = new CoordinatorLookup(context, host, order);
     }
 
@@ -167,9 +132,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         afterwards.clear();
         current = 0;
         kind = 0;
-        armed = false;
-        expired = false;
-        timing.clear();
+        timer.clear();
         announce = false;
         coordinators.clear();
         pacing = null;
@@ -178,7 +141,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         hasty = null;
         isDormant = false;
         isCalled = false;
-        expect(0);
         running = NONE;
         status = Status.NEW;
     }
@@ -232,13 +194,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void run() {
         status = Status.RUNNING;
         startedAt = now;
-        attempt.start(now);
-        reportedHelp = 0;
-        lingersLonger = false;
-        isInterrupted = false;
-        wasHeld = false;
+        timer.start();
+        help.clear();
         if (context.memory != null) {
-            leastWait = context.memory.leastWait();
             isCalled = context.memory.isHurried() && !waits();
         }
         noteSuspects();
@@ -270,7 +228,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return pace;
     }
 
-    private boolean isSynchronous() {
+    boolean isSynchronous() {
         return pace != null && pace.isSynchronous();
     }
 
@@ -280,19 +238,19 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
      */
     private boolean teachesPolicy() {
         boolean isTaughtByMemory = context.memory != null && hasFallenBack();
-        return !isSynchronous() && !attempt.isHeld() && !isInterrupted && !isTaughtByMemory;
+        return !isSynchronous() && !timer.isHeld() && !timer.wasInterrupted() && !isTaughtByMemory;
     }
 
-    private boolean hasFallenBack() {
+    boolean hasFallenBack() {
         return pace != null && pace.hasFallenBack();
     }
 
-    private boolean isTimed() {
+    boolean isTimed() {
         return pace != null && pace.isTimed();
     }
 
     private boolean hasTakenTooLong() {
-        return attempt.hasTakenTooLong(now);
+        return timer.attempt().hasTakenTooLong(now);
     }
 
     void begin(Object input) {
@@ -441,6 +399,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Another process is in this round, and may have got there in haste. */
     private void follow(int from, int round, boolean isSudden) {
+        AttemptClock attempt = timer.attempt();
         boolean isEarly = isSudden && !timing.hasExpired() && attempt.elapsed(now) < attempt.firstTimeout();
         if ((isEarly || (round - current > 1 && others.isMajorityAround(current))) && mayIgnoreHaste()) {
             hasty = hasty == null ? new HastyProcesses(context.n, context.self.index(), others) : hasty;
@@ -448,10 +407,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         others.raiseTarget(hasty == null ? round : targetWithoutHaste());
         if (round > current && hasty != null && round > others.target()) {
-            reportHelp(RuntimeRule.MAJORITY_PACE);
-        } else if (round > current && leastWait > 0) {
+            help.report(RuntimeRule.MAJORITY_PACE);
+        } else if (round > current && timer.leastWait() > 0) {
             // it lengthens the wait before catching up
-            reportOverride();
+            timer.reportOverride();
         }
     }
 
@@ -461,7 +420,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 && context.regime.has(RuntimeRule.MAJORITY_PACE)
                 && context.regime.liars() == 0
                 && !waits()
-                && !wasHeld
+                && !timer.wasHeld()
                 && !hasFallenBack()
                 && !afterwards.hasBegun();
     }
@@ -477,7 +436,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void wake(SenderStatus progress, int round) {
         endDormancy();
         if (afterwards.hear(progress, round)) {
-            armed &= !isTimed() && !lingersLonger;
+            timer.endQuiet();
             if (!outbound.has(current)) {
                 send(true);
             }
@@ -499,8 +458,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        if (attempt.isHeld() || stretchesTimeout()) {
-            reportHelp(recoveryRule());
+        if (timer.putsOffTimeout()) {
             return;
         }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
@@ -513,7 +471,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             repeat(round);
             return;
         }
-        armed = false;
+        timer.unset();
         if (!isSynchronous()) {
             timing.ranOut(kind);
         }
@@ -522,7 +480,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return;
         }
         boolean awaitsMajority = pace != null && pace.awaitsMajority(now);
-        expired |= !awaitsMajority;
+        if (!awaitsMajority) {
+            timer.becomeOverdue();
+        }
         if (hasty != null) {
             others.raiseTarget(targetWithoutHaste());
         }
@@ -545,40 +505,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
-    /** A wait beyond one round trip is one for the places or timers of other members, and teaches the policy nothing. */
-    void expect(long wait) {
-        expectedWait = wait;
-        timing.learnAtMost(wait == 0 ? Long.MAX_VALUE : wait / 2);
-    }
-
-    /** A timeout would spoil a round whose messages are only queued, and add to the queues. */
-    private boolean stretchesTimeout() {
-        long much = timeout + timeout / 4;
-        if (floor() > much) {
-            armAnew();
-            return true;
-        }
-        if (expectedWait <= much || afterwards.hasBegun() || timing.nanosAtLeast(current, kind, expectedWait) <= much) {
-            return false;
-        }
-        leastWait = expectedWait;
-        attempt.renew(now);
-        arm();
-        return true;
-    }
-
-    private void armAnew() {
-        attempt.renew(now);
-        arm();
-        setAlarm();
-    }
-
-    private long floor() {
-        return floor == null ? 0 : floor.nanos(afterwards.hasBegun(), awaited());
-    }
-
     /** A process waits for the one that it has asked. If it has asked nobody, as Paxos at first, that is its coordinator. */
-    private int awaited() {
+    int awaited() {
         return outbound.hasOnlyListened(current) ? coordinator() : outbound.onlyReceiver();
     }
 
@@ -591,7 +519,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                     repeatTo(q);
                 }
             }
-            setTimer(pace.interval(timeout, now));
+            timer.setNextPart(pace);
         }
     }
 
@@ -619,7 +547,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void quietTimeout() {
         if (mayLeaveOthers() && afterwards.isTimeToLeave()) {
             // without telling, it would set another timer
-            reportHelp(RuntimeRule.TELLING);
+            help.report(RuntimeRule.TELLING);
             end(End.LINGERED);
             return;
         }
@@ -629,7 +557,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             send(true);
         }
         if (status == Status.RUNNING) {
-            arm();
+            timer.arm();
         }
     }
 
@@ -664,30 +592,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Other processes are suspected than before, or the floor has fallen. */
     void settleAnew() {
-        if (armed && isRaised && 2 * floor() < deadline - now) {
-            armAnew();
-        }
+        timer.followFloorDown();
         noteSuspects();
         if (context.suspicion.applies(effects.suspected()) && !(afterwards.hasBegun() && leaveIfUnneeded())) {
             settle();
         }
     }
 
-    void resetBackoff() {
-        if (timing.hasExpired()) {
-            timing.clear();
-            arm();
-            setAlarm();
-        }
-    }
-
     /** No timer runs from now on. The process still catches up when it is far behind, or has heard a majority. */
     void hold() {
-        attempt.hold(now);
-        isInterrupted |= !isDormant;
-        wasHeld = true;
-        leastWait = 0;
-        setTimer(HELD);
+        timer.hold(!isDormant);
     }
 
     /** Whether the process is quiet after a round in which all send to all, and has not heard all of them yet. */
@@ -697,30 +611,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 && others.isPartlyIn(current - 1, context.self.index(), effects.suspected());
     }
 
-    boolean lingersBriefly() {
-        return afterwards.isQuiet() && !lingersLonger;
-    }
-
-    /** The process has its result, and others probably have its messages in their queues. */
-    void lingerLonger() {
-        lingersLonger = true;
+    /** A quiet process waits anew, for as long as its timer now says. */
+    void waitAnewIfQuiet() {
         if (afterwards.isQuiet()) {
-            arm();
+            timer.arm();
         }
     }
 
     /** The current round gets a whole timeout from now on. What it has sent may be lost, and is sent again. */
     void release(long leastTimeout) {
-        attempt.release(now);
-        timing.resumed(now);
-        timing.clear();
-        expect(leastTimeout);
-        leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
-        arm();
-        if (floor == null) {
-            largestTimeout = timing.nanosAtLeast(current, kind, FAR * timeout);
-        }
-        if (!isDormant && isInterrupted) {
+        timer.release(leastTimeout);
+        if (!isDormant && timer.wasInterrupted()) {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(current));
         }
@@ -729,10 +630,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void open() {
-        attempt.opened(now);
-        armed = false;
-        expired = false;
-        timing.opened(current, now);
+        timer.opened();
         if (pace != null || isCalled || hasTakenTooLong() || waits() && current + 1 >= context.policy.repeat()) {
             openUnderPace();
         }
@@ -750,13 +648,18 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void openUnderPace() {
         boolean hadFallenBack = hasFallenBack();
-        if (pace().open(current, isCalled || hasTakenTooLong(), attempt.firstTimeout(), effects.suspected(), now)) {
+        if (pace().open(
+                        current,
+                        isCalled || hasTakenTooLong(),
+                        timer.attempt().firstTimeout(),
+                        effects.suspected(),
+                        now)) {
             // rounds that close too early never time out, so each block counts as a timeout
             timing.ranOut(kind);
         }
         if (pace.hasFallenBack() && !hadFallenBack) {
             outbound.fallBack();
-            reportHelp(RuntimeRule.FALLBACK);
+            help.report(RuntimeRule.FALLBACK);
         }
     }
 
@@ -772,7 +675,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (isTimed()) {
             return pace.goal();
         }
-        return leastWait == 0 ? others.target() : swift == null ? 0 : swift.goal();
+        return timer.leastWait() == 0 ? others.target() : swift == null ? 0 : swift.goal();
     }
 
     private void send(boolean toOthers) {
@@ -818,7 +721,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             if (isInVain) {
                 context.hastened++;
                 if (!effects.buried().isEmpty()) {
-                    reportHelp(recoveryRule());
+                    help.report(timer.recoveryRule());
                 }
                 quickLeft = context.quick;
             }
@@ -827,36 +730,37 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 open();
             }
         }
-        if (status == Status.RUNNING && !armed && !isDormant) {
-            arm();
+        if (status == Status.RUNNING && !timer.isSet() && !isDormant) {
+            timer.arm();
         }
-        if (pacing != null) {
-            setAlarm();
+        timer.setAlarm();
+        assertSettled();
+    }
+
+    /** What holds between two events. */
+    private void assertSettled() {
+        assert running == NONE : "the author's " + METHODS.get(running) + " has not returned";
+        assert kind == order.place(current) : "round " + current + " is not at place " + kind;
+        if (status == Status.RUNNING && isDormant) {
+            assert timer.isHeld() : "a dormant process may time out";
+            assert !outbound.has(current) : "a dormant process has sent";
+        } else if (status == Status.RUNNING) {
+            assert timer.isSet() : "round " + current + " waits without a timer";
+            assert afterwards.hasBegun() || !afterwards.isQuiet() : "a process is quiet without a result";
         }
     }
 
     /** Whether a synchroniser closes the round before its timeout. */
     private boolean isEarly(Cause cause) {
-        return cause == Cause.TIMEOUT && !expired && context.synchroniser != null;
-    }
-
-    /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
-    private void setAlarm() {
-        if (pacing != null && status == Status.RUNNING && !isTimed() && !attempt.isHeld()) {
-            long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : SynchroniserAdapter.NEVER;
-            if (wanted != pacing.timer) {
-                pacing.timer = wanted;
-                effects.setTimer(current, Math.max(1, Math.min(wanted, deadline) - now));
-            }
-        }
+        return cause == Cause.TIMEOUT && !timer.isOverdue() && context.synchroniser != null;
     }
 
     /** The timeout of this round. The policy is asked once, as it may draw a random number. */
     long timeout() {
-        if (!armed) {
-            arm();
+        if (!timer.isSet()) {
+            timer.arm();
         }
-        return timeout;
+        return timer.timeout();
     }
 
     private Cause reasonToClose() {
@@ -886,7 +790,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         } else if (pace.isComplete(inbox::has, now) && (lags || !pace.isResting() || hasEnough())) {
             return Cause.ENOUGH;
         } else if (pace.isTimed()) {
-            return expired ? Cause.TIMEOUT : null;
+            return timer.isOverdue() ? Cause.TIMEOUT : null;
         }
         return reasonOfQuickRound(lags);
     }
@@ -899,23 +803,23 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private Cause reasonOfQuickRound(boolean lags) {
-        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
+        return lags || timer.isOverdue() || pacing != null ? reasonWithoutEnough(lags) : null;
     }
 
     private Cause reasonWithoutEnough(boolean lags) {
-        if (lags && attempt.isHeld() && 2 * inbox.size() > context.n) {
+        if (lags && timer.isHeld() && 2 * inbox.size() > context.n) {
             // no timer would end its wait for the rest, and the others may need it in their round
             return Cause.CATCH_UP;
         }
         if (lags && pacing == null && context.isSwift) {
             pacing = new SynchroniserAdapter(this, this::newSwiftPacer);
         }
-        boolean closes = pacing == null ? lags || expired : pacing.closes(false);
+        boolean closes = pacing == null ? lags || timer.isOverdue() : pacing.closes(false);
         return !closes ? null : lags ? Cause.CATCH_UP : Cause.TIMEOUT;
     }
 
     private SwiftPacer newSwiftPacer(Synchroniser.Progress progress) {
-        swift = new SwiftPacer(progress, () -> leastWait);
+        swift = new SwiftPacer(progress, timer::leastWait);
         return swift;
     }
 
@@ -953,8 +857,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             timing.observe(round, kind, now);
         }
         // a timeout alone may come from a dead process, but then the others would not have gone on without this one
-        if (armed || (expired && others.target() - round > SwiftPacer.LAG)) {
-            noteWait(cause);
+        if (timer.isSet() || (timer.isOverdue() && others.target() - round > SwiftPacer.LAG)) {
+            timer.noteWait(cause);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
         context.closed[cause.ordinal()]++;
@@ -964,18 +868,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         inbox.clear();
         if (!afterwards.hasBegun()) {
             readOutput(round);
-        }
-    }
-
-    private void noteWait(Cause cause) {
-        long waited = attempt.closed(now);
-        if (leastWait == 0 || context.memory == null || isTimed()) {
-            return;
-        }
-        if (cause == Cause.ENOUGH) {
-            context.memory.sufficed(waited, now);
-        } else if (waited > 0) {
-            context.memory.waitedInVain(cause == Cause.CATCH_UP && armed);
         }
     }
 
@@ -990,10 +882,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         running = NONE;
         if (present) {
-            if (attempt.isHeld()) {
-                attempt.release(now);
-                timing.resumed(now);
-            }
+            timer.decided();
             if (context.memory != null && !hasFallenBack()) {
                 context.memory.decidedQuickly();
             }
@@ -1012,80 +901,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
      */
     private boolean mayOweAnnouncement(int round) {
         return kind != order.opening() && !outbound.wasBroadcast(round) && context.regime.has(RuntimeRule.FINISH_PHASE);
-    }
-
-    private void arm() {
-        armed = true;
-        if (pacing != null) {
-            pacing.timer = SynchroniserAdapter.NEVER;
-        }
-        policyTimeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
-        context.longestTimeout = Math.max(context.longestTimeout, policyTimeout);
-        timeout = policyTimeout < leastWait ? lengthenedTimeout() : policyTimeout;
-        long least = floor != null && floor.mayExceed(timeout) ? floor() : 0;
-        isRaised = least > timeout;
-        if (isRaised) {
-            timeout = least;
-        }
-        if (context.meter != null) {
-            context.meter.armed(timeout);
-        }
-        deadline = now + timeout;
-        attempt.armed(timeout);
-        if (pace != null) {
-            pace.arm(timeout, now);
-        }
-        setTimer(timer());
-    }
-
-    /** The policy's timeout, raised towards {@link #leastWait} as far as the policy is known to go. */
-    private long lengthenedTimeout() {
-        return context.mayProbePolicy
-                ? timing.backedOff(current, kind, policyTimeout, leastWait)
-                : Math.min(leastWait, context.longestTimeout);
-    }
-
-    /**
-     * Sets every timer but a synchroniser's alarm. So a rule that changes a timer counts as help without doing anything
-     * for that. The deadlines of synchronous rounds are sums of the policy's timeouts.
-     */
-    private void setTimer(long nanos) {
-        if ((nanos != policyTimeout && !isSynchronous()) || attempt.isHeld()) {
-            reportOverride();
-        }
-        effects.setTimer(current, nanos);
-    }
-
-    /** The process does not wait as its policy says. The rule is only a label: studies count all alike. */
-    void reportOverride() {
-        if (isRaised || attempt.isHeld()) {
-            reportHelp(recoveryRule());
-        } else if (hasFallenBack()) {
-            reportHelp(RuntimeRule.FALLBACK);
-        } else {
-            reportHelp(leastWait > 0 && !wasHeld ? RuntimeRule.MEMORY : recoveryRule());
-        }
-    }
-
-    private RuntimeRule recoveryRule() {
-        return floor == null ? RuntimeRule.WINDOW : RuntimeRule.FLOW_CONTROL;
-    }
-
-    private void reportHelp(RuntimeRule rule) {
-        int bit = 1 << rule.ordinal();
-        if ((reportedHelp & bit) == 0) {
-            reportedHelp |= bit;
-            effects.helped(rule);
-        }
-    }
-
-    private long timer() {
-        if (attempt.isHeld()) {
-            return HELD;
-        } else if (afterwards.isQuiet()) {
-            return lingersLonger ? Math.min(HELD, LONGER * timeout) : timeout;
-        }
-        return pace == null ? timeout : pace.interval(timeout, now);
     }
 
     void fail(Throwable cause) {

@@ -53,7 +53,7 @@ final class SynchroniserAdapter implements Synchroniser.Progress {
     boolean closes(boolean enough) {
         hasEnough = enough;
         boolean closes = ask(Synchroniser.Pacer::closes);
-        if (!closes || rounds.expired) {
+        if (!closes || rounds.timer.isOverdue()) {
             rushed = 0;
         } else if (!enough && highest() == round() && rounds.context.enforced == null && ++rushed > MAX_RUSHED) {
             throw blame(
@@ -160,7 +160,7 @@ final class SynchroniserAdapter implements Synchroniser.Progress {
 
     @Override
     public boolean hasTimedOut() {
-        return rounds.expired;
+        return rounds.timer.isOverdue();
     }
 
     @Override

@@ -119,7 +119,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
 
     /** The timer of the instance has run out, and runs again without its machine noticing. */
     void setTimerAnew(LiveInstance<P> it, long nanos) {
-        it.machine.timerPostponed();
+        it.machine.timer().reportOverride();
         deadlines.set(it, now + environment.duration(nanos));
     }
 

@@ -147,7 +147,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     public void resuming(PacedInstance<P> it) {
         it.isUndecided = true;
         it.runningSince = member.clock();
-        it.machine.setTimeoutFloor(this);
+        it.machine.timer().setFloor(this);
         undecided++;
     }
 
@@ -190,8 +190,8 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         if (it.result != null) {
             return true;
         }
-        int timeouts = it.machine.expiredTimeouts();
-        long since = member.clock() - it.machine.runningTimeout();
+        int timeouts = it.machine.timer().expiredTimeouts();
+        long since = member.clock() - it.machine.timer().timeout();
         if (state() == State.PROBE) {
             if (timeouts >= TURN && !parked.isEmpty()) {
                 lastProbe = it.number;
@@ -247,7 +247,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
                 Objects.requireNonNullElse(nextProbe, parked.firstEntry()).getValue();
         parked.remove(it.number);
         it.runningSince = member.clock();
-        it.machine.attempt().renew(member.clock());
+        it.machine.timer().attempt().renew(member.clock());
         isWaking = true;
         member.of(it).releaseTimeouts(0, member.clock());
         member.afterEvent(it);

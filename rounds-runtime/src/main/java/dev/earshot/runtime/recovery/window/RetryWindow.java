@@ -75,7 +75,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         final boolean isNew;
 
         Contender(PacedInstance<P> live, long now) {
-            this.isNew = live.machine.attempt().elapsed(now) == 0;
+            this.isNew = live.machine.timer().attempt().elapsed(now) == 0;
             this.placedAt = now;
             this.timedFrom = now;
             this.live = live;
@@ -124,9 +124,9 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     }
 
     void noteResult(PacedInstance<P> it) {
-        long first = it.machine.attempt().firstTimeout();
+        long first = it.machine.timer().attempt().firstTimeout();
         leastTimeout = first > 0 && (leastTimeout == 0 || first < leastTimeout) ? first : leastTimeout;
-        timeoutWait += ((it.machine.expiredTimeouts() > 0 ? first : 0) - timeoutWait) / RECENT;
+        timeoutWait += ((it.machine.timer().expiredTimeouts() > 0 ? first : 0) - timeoutWait) / RECENT;
     }
 
     boolean isBounded() {
@@ -150,7 +150,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         if (mayHaveBacklog && !isBounded && member.instanceCount() > BACKLOG) {
             mayHaveBacklog = false;
             member.instances()
-                    .forEach(it -> size.noteFirstTimeout(it.machine.attempt().firstTimeout()));
+                    .forEach(it ->
+                            size.noteFirstTimeout(it.machine.timer().attempt().firstTimeout()));
             if (size.firstTimeout() <= TimeoutPolicy.LONGEST.toNanos() / HOPELESS) {
                 probeAt = member.clock() + PROBE * size.firstTimeout();
                 isStalled = true;
@@ -173,7 +174,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         Contender<P> contender = isBounded ? contenders.get(it) : null;
         if (contender == null
                 || !contender.isNew
-                || it.machine.expiredTimeouts() > 0
+                || it.machine.timer().expiredTimeouts() > 0
                 || it.number < lastDecided
                 || member.lastResultAt() <= contender.timedFrom
                 || needsTimeouts) {
@@ -182,14 +183,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         long now = member.clock();
         size.waitedInVain();
         contender.timedFrom = now;
-        it.machine.attempt().restart(now);
-        member.setTimerAnew(it, Math.max(it.machine.attempt().firstTimeout(), now - contender.placedAt));
+        it.machine.timer().attempt().restart(now);
+        member.setTimerAnew(it, Math.max(it.machine.timer().attempt().firstTimeout(), now - contender.placedAt));
         return true;
     }
 
     /** How long the rounds of an instance that has timed out are to wait at least, and to learn from at most; or 0. */
     long expectedWait(PacedInstance<P> it) {
-        AttemptClock attempt = it.machine.attempt();
+        AttemptClock attempt = it.machine.timer().attempt();
         boolean hasQueues = contenders.size() > WindowSize.FEWEST;
         // waits for the stretched timeouts of other members would keep all timeouts stretched
         boolean isStretched = attempt.firstTimeout() > size.firstTimeout();
@@ -202,7 +203,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         size.watch(member.clock());
         size.noteTimeoutWait(timeoutWait);
         size.noteLateness(member.now() - it.deadline);
-        AttemptClock attempt = it.machine.attempt();
+        AttemptClock attempt = it.machine.timer().attempt();
         long elapsed = attempt.elapsed(member.clock());
         // a load stretches the timeouts, and must not go unnoticed for ten of those
         if (!attempt.hasTakenTooLong(member.clock()) && !ProgressState.hasTakenTooLong(elapsed, leastTimeout)) {
@@ -241,7 +242,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
                 contender.rank = Rank.PASSED;
                 contender.position = highest;
             }
-            if (it.machine.expiredTimeouts() >= TURN << contender.turns) {
+            if (it.machine.timer().expiredTimeouts() >= TURN << contender.turns) {
                 contender.turns++;
                 contender.position = highest;
             }
@@ -254,14 +255,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private int runningAtLastResult() {
         long now = member.clock();
         return (int) member.instances().stream()
-                .filter(it -> it.result == null && !it.machine.attempt().isHeld())
-                .filter(it -> now - it.machine.attempt().elapsed(now) <= member.lastResultAt())
+                .filter(it -> it.result == null && !it.machine.timer().attempt().isHeld())
+                .filter(it -> now - it.machine.timer().attempt().elapsed(now) <= member.lastResultAt())
                 .count();
     }
 
     /** Whether nothing is decided, and a slow network does not explain that. */
     private boolean suggestsOutage(PacedInstance<P> it) {
-        AttemptClock attempt = it.machine.attempt();
+        AttemptClock attempt = it.machine.timer().attempt();
         long elapsed = attempt.elapsed(member.clock());
         long timeouts = elapsed / Math.max(1, attempt.firstTimeout());
         if (isRecent(member.lastResultAt(), it) || (isBounded && timeouts < PAUSE)) {
@@ -274,14 +275,14 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
 
     /** Whether the instance has long been unanswered, although the member hears from a majority. */
     private boolean isAlone(PacedInstance<P> it) {
-        return it.machine.attempt().hasTakenTooLong(member.clock())
+        return it.machine.timer().attempt().hasTakenTooLong(member.clock())
                 && !it.machine.hasHeardOthers()
                 && isRecent(member.majorityHeardAt(), it);
     }
 
     /** Whether the time lies in the second half of the instance's attempt. */
     private boolean isRecent(long time, PacedInstance<P> it) {
-        return time > member.clock() - it.machine.attempt().elapsed(member.clock()) / 2;
+        return time > member.clock() - it.machine.timer().attempt().elapsed(member.clock()) / 2;
     }
 
     /** Begins the bound if there is none, and makes the instances wait that exceed it. */
@@ -299,8 +300,8 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         Contender<P> contender = new Contender<>(it, member.clock());
         highest = contenders.isEmpty() ? it.number : Math.max(highest, it.number);
         contenders.put(it, contender);
-        contender.places = it.machine.attempt().isHeld() ? WindowSize.FEWEST : size.places();
-        (it.machine.attempt().isHeld() ? waiting : placed).add(contender);
+        contender.places = it.machine.timer().attempt().isHeld() ? WindowSize.FEWEST : size.places();
+        (it.machine.timer().attempt().isHeld() ? waiting : placed).add(contender);
         newest = contender.isNew ? contender : null;
     }
 
@@ -313,7 +314,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
             return false;
         }
         remove(it);
-        member.of(it).spareOthers(member.clock());
+        spareOthers(it);
         return true;
     }
 
@@ -323,11 +324,17 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
      */
     boolean sparesQueues(PacedInstance<P> it) {
         size.noteFirstTimeout(leastTimeout);
-        if (!it.machine.repeatsSoon() || !size.isOverloaded(member.clock())) {
+        if (!it.machine.isQuiet() || WindowTimer.of(it).lingersLonger() || !size.isOverloaded(member.clock())) {
             return false;
         }
-        member.of(it).spareOthers(member.clock());
+        spareOthers(it);
         return true;
+    }
+
+    /** The instance has its result while the member is overloaded. It waits much longer before it sends unasked. */
+    private void spareOthers(PacedInstance<P> it) {
+        WindowTimer.of(it).lingerLonger();
+        member.of(it).restartQuietWait(member.clock());
     }
 
     WindowSize.Lag lagOf(int process) {
@@ -382,7 +389,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
     private void finish(PacedInstance<P> it) {
         remove(it);
         if (!waiting.isEmpty() && it.machine.isRunning()) {
-            member.of(it).spareOthers(member.clock());
+            spareOthers(it);
         }
     }
 
@@ -402,7 +409,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         size.noteTimeoutWait(timeoutWait);
         isStalled = false;
         lastDecided = it.number;
-        needsTimeouts = it.machine.expiredTimeouts() > 0;
+        needsTimeouts = it.machine.timer().expiredTimeouts() > 0;
         if (hadPlace) {
             size.stayed(member.clock() - contender.placedAt);
         }
@@ -488,7 +495,7 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         }
         if (!first.isNew && first.turns == 0 && (first.rank == Rank.USUAL || first.rank == Rank.RETRIED)) {
             // it has spent its time in the outage
-            first.live.machine.attempt().renew(member.clock());
+            first.live.machine.timer().attempt().renew(member.clock());
         }
         if (first.live.machine.isDormant()) {
             reports.begun(first.live.number);
@@ -497,8 +504,11 @@ final class RetryWindow<P extends RoundProcess<?, ?>> {
         first.placedAt = member.clock();
         first.places = size.places();
         first.timedFrom = member.clock();
-        member.of(first.live).releaseTimeouts(size.expectedWait(0, member.clock()), member.clock());
-        size.noteLargestTimeout(first.live.machine.largestTimeout());
+        long wait = size.expectedWait(0, member.clock());
+        WindowTimer timer = WindowTimer.of(first.live);
+        timer.expect(wait);
+        member.of(first.live).releaseTimeouts(wait, member.clock());
+        size.noteLargestTimeout(timer.largestTimeout());
         member.afterEvent(first.live);
     }
 

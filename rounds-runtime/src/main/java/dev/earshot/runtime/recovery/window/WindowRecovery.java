@@ -22,11 +22,17 @@ public final class WindowRecovery<P extends RoundProcess<?, ?>> implements Recov
 
     @Override
     public void starting(PacedInstance<P> it) {
+        WindowTimer.addTo(it);
         if (window.isFull()) {
             it.machine.startDormant();
         } else {
             reports.begun(it.number);
         }
+    }
+
+    @Override
+    public void resuming(PacedInstance<P> it) {
+        WindowTimer.addTo(it);
     }
 
     @Override
@@ -73,7 +79,12 @@ public final class WindowRecovery<P extends RoundProcess<?, ?>> implements Recov
             // it has lost and regained its place, and ended in that
             return false;
         }
-        it.machine.expectWait(window.expectedWait(it));
+        long wait = window.expectedWait(it);
+        WindowTimer.of(it).expect(wait);
+        if (wait > 0) {
+            // the policy no longer learns of longer waits
+            it.machine.timer().reportOverride();
+        }
         return true;
     }
 
