@@ -44,6 +44,8 @@ public final class RoundTimer {
     /** The timer of a round whose timeout is held. */
     private static final long HELD = TimeoutPolicy.LONGEST.toNanos();
 
+    private static final TimerExtension NO_EXTENSION = new TimerExtension() {};
+
     private final Rounds<?> rounds;
     private final ProcessContext<?> context;
     private final Timing timing;
@@ -56,7 +58,7 @@ public final class RoundTimer {
     /** Null unless the member has flow control. */
     private @Nullable TimeoutFloor floor;
 
-    private TimerExtension extension = TimerExtension.NONE;
+    private TimerExtension extension = NO_EXTENSION;
 
     /** How long earlier instances have had to wait in a round; usually 0. */
     private long leastWait;
@@ -80,7 +82,7 @@ public final class RoundTimer {
     /** Resets it for another instance. The floor stays. */
     void clear() {
         state = State.UNSET;
-        extension = TimerExtension.NONE;
+        extension = NO_EXTENSION;
         timing.clear();
         timing.learnAtMost(Long.MAX_VALUE);
     }

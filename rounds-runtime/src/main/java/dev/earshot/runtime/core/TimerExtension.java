@@ -12,8 +12,6 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public interface TimerExtension {
-    TimerExtension NONE = new TimerExtension() {};
-
     /** The timer of an undecided instance has run out. Returns the least wait with which the round starts anew, or 0 if the timeout counts. */
     default long waitAnew() {
         return 0;
