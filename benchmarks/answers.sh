@@ -100,18 +100,21 @@ edits() {
   done
 }
 
-# The whole report on each example of docs/prove/proofs.md, with three seeds of the solver.
+# The whole report on LastVoting and on each example of docs/prove/proofs.md, by the baseline and then by this launcher.
 proofs() {
-  local name seed
-  printf '| example | seed 0 | seed 1 | seed 2 |\n|---|--:|--:|--:|\n'
-  for name in Synod MultiPaxos ViewstampedReplication Raft; do
-    javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "docs/examples/$name.java"
-    printf '| %s |' "$name"
-    for seed in 0 1 2; do
-      timed limited "$this" verify "examples.$name" --classpath "$work/classes" --no-cache --out "$work/out" --solver-seed "$seed"
-      printf ' %s, %s |' "$verdict" "$(in_units "$cpu")"
-    done
-    echo
+  local name input before
+  printf '| example | baseline, CPU s | now, CPU s | ratio |\n|---|--:|--:|--:|\n'
+  for name in LastVoting Synod ViewstampedReplication MultiPaxos Raft; do
+    input=("$name")
+    if [ "$name" != LastVoting ]; then
+      javac -encoding UTF-8 -g -proc:none -cp specs/target/classes -d "$work/classes" "docs/examples/$name.java"
+      input=("examples.$name" --classpath "$work/classes")
+    fi
+    timed limited "$baseline" verify "${input[@]}" --no-cache --out "$work/out"
+    before=$cpu
+    printf '| %s | %s, %.1f |' "$name" "$verdict" "$cpu"
+    timed limited "$this" verify "${input[@]}" --no-cache --out "$work/out"
+    printf ' %s, %.1f | %.2f |\n' "$verdict" "$cpu" "$(awk -v a="$cpu" -v b="$before" 'BEGIN { print a / b }')"
   done
 }
 
