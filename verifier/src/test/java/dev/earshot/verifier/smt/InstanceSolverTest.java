@@ -49,6 +49,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class InstanceSolverTest {
     private static final long UNITS = 60_000;
 
+    /** The arguments whose sets share a condition, so that some edits of their overlaps are still true. */
+    private static final Set<QuorumArguments> CHANGE_MEMBERS = Set.of(
+            QuorumArguments.MAJORITIES_MEET_IF_ONE_MEMBER_JOINS,
+            QuorumArguments.MAJORITIES_MEET_IF_ONE_MEMBER_LEAVES,
+            QuorumArguments.A_SET_KEEPS_ITS_SIZE_IF_A_MEMBER_IS_REPLACED);
+
     private final Prover prover = new Prover(Settings.USUAL);
     private final InstanceSolver instances = prover.guided().byModels();
     private final Context context = new Context();
@@ -191,7 +197,7 @@ class InstanceSolverTest {
             schemes(search).forEach((scheme, clause) -> {
                 for (Term fault : faults(clause)) {
                     origins.add(clause.origin());
-                    if (!followsFrom(clause, fault, search, scheme)
+                    if (!(CHANGE_MEMBERS.contains(argument) && followsFrom(clause, fault, search, scheme))
                             && planted.add(fault.toString())
                             && rejected(search, Map.of(scheme, with(clause, fault)))
                                     .isEmpty()) {
