@@ -16,8 +16,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Sequents with the same hypotheses are searched together, as one goal. The effort multiplies with each process, so after
  * a costly group the larger ones get a brief look. With collections they get none, since writing the formulas out is then
- * most of the cost. A search that has used up its units is not retried: the retry would write everything out again, for
- * a smaller budget.
+ * most of the cost. The first group that is searched with only four integers is the exception: it may cost less than the
+ * one before, and so gets a full look. A search that has used up its units is not retried: the retry would write
+ * everything out again, for a smaller budget.
  *
  * @hidden
  */
