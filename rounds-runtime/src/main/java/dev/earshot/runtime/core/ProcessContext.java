@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
@@ -68,6 +69,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     final Sufficiency<P> sufficiency;
     final SuspicionPolicy suspicion;
+    /** Null unless the rule {@code sideline} applies. */
+    Sidelining sidelining;
     /** How many rounds were closed on suspicion. */
     long hastened;
     /** The index of the coordinator that was asked for last. */
@@ -121,6 +124,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
                 || timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
+        this.sidelining = SidelinedMembers.appliesTo(this) ? new Sidelining(n, self.index()) : null;
     }
 
     /**
@@ -278,6 +282,26 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     @Internal
     public RuntimeRule recovery() {
         return recovery;
+    }
+
+    /**
+     * How the process agrees with the others on who is late; null unless the rule {@code sideline} applies.
+     *
+     * @hidden
+     */
+    @Internal
+    public Sidelining sidelining() {
+        return sidelining;
+    }
+
+    /**
+     * The process has crashed, and no longer knows who is late.
+     *
+     * @hidden
+     */
+    @Internal
+    public void forgetLateness() {
+        sidelining = sidelining == null ? null : new Sidelining(n, self.index());
     }
 
     /**

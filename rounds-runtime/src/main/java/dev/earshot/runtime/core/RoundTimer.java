@@ -133,6 +133,9 @@ public final class RoundTimer {
                 ? timing.initial(rounds.current, rounds.kind)
                 : timing.nanos(rounds.current, rounds.kind);
         context.longestTimeout = Math.max(context.longestTimeout, policyTimeout);
+        if (context.sidelining != null) {
+            context.sidelining.armed(policyTimeout);
+        }
         set(timerFor(policyTimeout));
     }
 

@@ -57,6 +57,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final HelpNotices help;
     private final RoundOrder order;
     private final CoordinatorLookup coordinators;
+    private final SidelinedMembers sidelined;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
 
@@ -114,6 +115,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.help = new HelpNotices(effects);
         this.timer = new RoundTimer(this, context, timing, help);
         this.coordinators = new CoordinatorLookup(context, host, order);
+        this.sidelined = new SidelinedMembers(this, context);
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -135,6 +137,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timer.clear();
         announce = false;
         coordinators.clear();
+        sidelined.clear();
         pacing = null;
         pace = null;
         swift = null;
@@ -208,6 +211,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (isDormant) {
             hold();
+        } else {
+            sidelined.update();
         }
     }
 
@@ -399,6 +404,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Another process is in this round, and may have got there in haste. */
     private void follow(int from, int round, boolean isSudden) {
+        if (isSudden) {
+            // it may have known sooner
+            sidelined.update();
+        }
         AttemptClock attempt = timer.attempt();
         boolean isEarly = isSudden && !timing.hasExpired() && attempt.elapsed(now) < attempt.firstTimeout();
         if ((isEarly || (round - current > 1 && others.isMajorityAround(current))) && mayIgnoreHaste()) {
@@ -452,12 +461,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void endDormancy() {
         if (isDormant) {
             isDormant = false;
+            sidelined.update();
             send(true);
         }
     }
 
     /** The timer set for the round ran out. */
     void expire(int round) {
+        sidelined.noteDuration(now - startedAt);
+        sidelined.update();
+        if (!timer.isHeld() && sidelined.coordinate()) {
+            settle();
+            if (current != round || !isRunning()) {
+                return;
+            }
+        }
         if (timer.putsOffTimeout()) {
             return;
         }
@@ -570,6 +588,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean leaveIfUnneeded() {
         if (context.script == null && others.areAllDone()) {
             end(End.ALL_DONE);
+            return true;
+        }
+        if (sidelined.areAllThatWork() && mayLeaveOthers()) {
+            help.report(RuntimeRule.SIDELINE);
+            end(End.LINGERED);
             return true;
         }
         return suspects && leaveIfOnlySuspectsWork();
@@ -692,7 +715,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (own != null && (context.script == null || context.script.hearsItself(round))) {
             inbox.put(context.self.index(), own);
         }
-        if (toOthers) {
+        if (toOthers && !sidelined.coordinate()) {
             outbound.transmit(effects, afterwards.progress(round));
             if (announce && context.n > 1 && (isSynchronous() || isUnheardBySome())) {
                 effects.presence(round, afterwards.progress(round));
@@ -711,7 +734,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
             boolean isInVain = cause == null && suspects && waitsInVain();
-            if (cause == null && !isInVain) {
+            boolean doesWithout = cause == null && !isInVain && (sidelined.coordinate() || sidelined.areAllThatIsMissing(inbox));
+            if (cause == null && !isInVain && !doesWithout) {
                 break;
             }
             if (left-- == 0 || (cause == Cause.ENOUGH || isEarly(cause)) && quickLeft-- == 0) {
@@ -725,7 +749,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 }
                 quickLeft = context.quick;
             }
-            close(isInVain ? Cause.ENOUGH : cause);
+            if (doesWithout) {
+                help.report(RuntimeRule.SIDELINE);
+                quickLeft = context.quick;
+            }
+            close(cause == null ? Cause.ENOUGH : cause);
             if (status == Status.RUNNING) {
                 open();
             }
@@ -834,9 +862,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 || suspicion.isIdle(suspected, inbox, outbound) && isCoordinatorIn(suspected);
     }
 
-    private boolean isCoordinatorIn(PidSet suspected) {
+    boolean isCoordinatorIn(PidSet members) {
         int index = coordinator();
-        return index != TimeoutFloor.NOBODY && suspected.contains(index);
+        return index != TimeoutFloor.NOBODY && members.contains(index);
     }
 
     private int coordinator() {
@@ -882,6 +910,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         running = NONE;
         if (present) {
+            sidelined.noteDuration(now - startedAt);
             timer.decided();
             if (context.memory != null && !hasFallenBack()) {
                 context.memory.decidedQuickly();

@@ -17,6 +17,8 @@ public final class Batch {
     static final byte TOLD = 7;
     /** The sender takes no part in the instance, and never will again. */
     static final byte GONE = 8;
+    /** It belongs to no instance, and only lets the batch's report travel. */
+    static final byte REPORT = 9;
 
     int size;
     byte[] kinds;

@@ -1,5 +1,8 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.progress.LatenessReport;
+import dev.earshot.runtime.sideline.Sidelining;
+import java.util.function.IntFunction;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
@@ -45,6 +48,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Lingering<P> done = new Lingering<>();
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
+
+    private final IntFunction<PaceReport> reports = this::reportFor;
+    /** When the last flush began, on the clock of the process. */
+    private long flushedAt;
 
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
@@ -277,8 +284,18 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void begin(long number, Object input, Instance<P> instance) {
+        sendOverdueReports(number);
         if (live.begin(number, input, instance)) {
             router.handOver(number, number);
+        }
+    }
+
+    private void sendOverdueReports(long number) {
+        if (context.sidelining() != null) {
+            PidSet peers = context.sidelining().starting(turn.silent(), turn.clock());
+            if (!peers.isEmpty()) {
+                peers.forEach(peer -> outbox.post(peer.index(), Batch.REPORT, number, 0, null, turn.now()));
+            }
         }
     }
 
@@ -314,6 +331,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             live.recovery.received(from, report);
             suspectIfBuried(Pid.of(from));
             report.begun().forEach(live::begunElsewhere);
+            if (context.sidelining() != null && report.lateness() != null) {
+                context.sidelining().received(from, report.lateness(), turn.clock());
+            }
         }
     }
 
@@ -329,7 +349,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void handle(int from, byte kind, long number, int round, Object payload) {
-        router.handle(from, kind, number, round, payload);
+        if (kind != Batch.REPORT) {
+            router.handle(from, kind, number, round, payload);
+        }
     }
 
     /**
@@ -412,6 +434,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** Keeps the state, then tells the outcomes, then sends the messages. */
     public void flush() {
+        if (!environment.isSyncing()) {
+            flushedAt = turn.clock();
+        }
         environment.flush(this, turn.now());
     }
 
@@ -422,7 +447,14 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     void syncAndRelease() {
         turn.sync();
         outcomes.tell();
-        outbox.flush(turn.clock(), live.recovery);
+        outbox.flush(reports);
+    }
+
+    private PaceReport reportFor(int peer) {
+        PaceReport report = live.recovery.reportFor(peer, turn.clock());
+        Sidelining sidelining = context.sidelining();
+        LatenessReport lateness = sidelining == null ? null : sidelining.reportFor(peer, flushedAt);
+        return lateness == null ? report : Objects.requireNonNullElse(report, PaceReport.EMPTY).with(lateness);
     }
 
     /** The process stops at once and forgets everything, results that it has not told included. */
@@ -433,6 +465,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         reconnected = false;
         outcomes.loseResults();
         live.crash();
+        context.forgetLateness();
         router.clear();
         environment.crash(this);
         outbox.clear();

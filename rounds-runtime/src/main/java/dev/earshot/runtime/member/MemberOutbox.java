@@ -1,7 +1,7 @@
 package dev.earshot.runtime.member;
 
+import java.util.function.IntFunction;
 import dev.earshot.runtime.progress.PaceReport;
-import dev.earshot.runtime.recovery.Recovery;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
@@ -57,15 +57,15 @@ final class MemberOutbox {
         return batch;
     }
 
-    /** Gives all to the transport, at this time on the clock of the process. */
-    void flush(long clock, Recovery<?> recovery) {
+    /** Gives all to the transport. A batch carries the report that there is for its receiver, if any. */
+    void flush(IntFunction<PaceReport> reports) {
         gathered = 0;
         for (int q = 0; q < n; q++) {
             Batch batch = outgoing[q];
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                PaceReport report = recovery.reportFor(q, clock);
+                PaceReport report = reports.apply(q);
                 if (report != null) {
                     batch.report = report;
                 }

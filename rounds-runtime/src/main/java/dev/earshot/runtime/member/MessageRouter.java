@@ -54,6 +54,13 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             notLive(from, kind, number, round, payload);
             return;
         }
+        if (it.result != null && kind < Batch.DONE && isSidelined(from) && context.tells()) {
+            // no further rounds are run for it
+            if (asks(kind) && !hasAnswersQueued(from, kind, round)) {
+                outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
+            }
+            return;
+        }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
         if (it.result != null && asks(kind)) {
@@ -149,6 +156,10 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
                 && live.recovery.isFarBehind(from)
                 && context.protocol().spec().enforced().isEmpty()
                 && context.protocol().roundOrder().phase(round) < USUAL_PHASES;
+    }
+
+    private boolean isSidelined(int member) {
+        return context.sidelining() != null && context.sidelining().sidelined().contains(member);
     }
 
     private boolean mayTell() {

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.Effects;
 import dev.earshot.runtime.core.End;
@@ -19,6 +20,7 @@ import java.util.function.LongUnaryOperator;
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
+    private final ProcessContext<P> context;
     private final MemberInterceptor<P> environment;
     private final ModelContext site;
     private final MemberOutbox outbox;
@@ -53,6 +55,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
+        this.context = context;
         this.heardAt = new long[n];
         Arrays.fill(heardAt, Long.MIN_VALUE);
         heardAt[self] = Long.MAX_VALUE;
@@ -86,6 +89,9 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     void heard(int from) {
         if (from >= 0 && from < n && from != self) {
             heardAt[from] = clock;
+            if (context.sidelining() != null) {
+                context.sidelining().heard(from);
+            }
         }
     }
 
@@ -214,6 +220,16 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         journal.result(current.number, round, value);
         outcomes.output(current.instance, round, value);
         done.add(current, noticeDue.applyAsLong(now));
+        relay(value);
+    }
+
+    /** Tells the result to the members that have a bad link to the coordinator, and would wait for it or time out. */
+    private void relay(Object result) {
+        Sidelining sidelining = context.sidelining();
+        PidSet members = sidelining == null ? PidSet.empty() : sidelining.relayedTo();
+        if (!members.isEmpty() && context.tells()) {
+            members.forEach(q -> outbox.post(q.index(), Batch.TOLD, current.number, 0, result, now));
+        }
     }
 
     @Override

@@ -35,7 +35,9 @@ public enum RuntimeRule {
     /** Unless the window is on: timeouts outlast the measured round trips, and instances are parked in an outage or an overload. */
     FLOW_CONTROL,
     /** A process that may have decided before the others, as a coordinator does, finishes its phase before it is quiet. */
-    FINISH_PHASE;
+    FINISH_PHASE,
+    /** With flow control, and in consensus on inputs: instances do without a member that half the group finds late. */
+    SIDELINE;
 
     /** What it is called in options and files, such as {@code early-telling}. */
     public String word() {

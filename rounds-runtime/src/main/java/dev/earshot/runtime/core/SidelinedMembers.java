@@ -1,0 +1,82 @@
+package dev.earshot.runtime.core;
+
+import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.sideline.ConsensusOnInputs;
+import dev.earshot.specs.PidSet;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The members that one instance does without. Like suspicion, that only makes heard-of sets smaller.
+ *
+ * <p>The set is taken when the instance begins, so that the processes of an instance mostly agree on it. It grows only when a
+ * round has gone wrong anyway.
+ */
+@NullMarked
+final class SidelinedMembers {
+    private final Rounds<?> rounds;
+    private final ProcessContext<?> context;
+    private PidSet members = PidSet.empty();
+
+    SidelinedMembers(Rounds<?> rounds, ProcessContext<?> context) {
+        this.rounds = rounds;
+        this.context = context;
+    }
+
+    /** Whether the rule is on, and the algorithm and the policy allow it. Liars could complain of the honest. */
+    static boolean appliesTo(ProcessContext<?> context) {
+        return context.regime.has(RuntimeRule.SIDELINE)
+                && context.recovery() == RuntimeRule.FLOW_CONTROL
+                && context.suspicion.horizon > 0
+                && !context.protocol.isAltered()
+                && ConsensusOnInputs.isClaimedBy(context.protocol.spec());
+    }
+
+    /** Another instance begins. */
+    void clear() {
+        members = PidSet.empty();
+    }
+
+    /** Adds those that are sidelined now. */
+    void update() {
+        if (context.sidelining != null) {
+            members = members.or(context.sidelining.sidelined());
+        }
+    }
+
+    /** The instance has timed out or decided, after running for so many nanoseconds. */
+    void noteDuration(long nanos) {
+        if (context.sidelining != null) {
+            context.sidelining.waited(nanos);
+        }
+    }
+
+    /** Whether the instance does without them in its current round. */
+    boolean apply() {
+        return !members.isEmpty()
+                && rounds.current < context.suspicion.horizon
+                && !rounds.afterwards.isQuiet()
+                && !rounds.hasFallenBack()
+                && context.suspicion.applies(members.or(rounds.effects.suspected()));
+    }
+
+    /** Whether one of them coordinates the current round, which then sends nothing and closes at once. */
+    boolean coordinate() {
+        return apply() && rounds.isCoordinatorIn(members);
+    }
+
+    /** Whether each other process has its result, is one of them, or is suspected. */
+    boolean areAllThatWork() {
+        if (members.isEmpty()) {
+            return false;
+        }
+        PidSet missed = members.or(rounds.effects.suspected());
+        return context.suspicion.applies(missed) && context.suspicion.areOthersDone(missed, rounds.others);
+    }
+
+    /** Whether the round has heard more than two thirds, which is enough for every algorithm of consensus, and lacks only them. */
+    boolean areAllThatIsMissing(Inbox inbox) {
+        return apply()
+                && 3 * inbox.size() > 2 * context.n
+                && inbox.heard().or(members).or(rounds.effects.suspected()).size() == context.n;
+    }
+}

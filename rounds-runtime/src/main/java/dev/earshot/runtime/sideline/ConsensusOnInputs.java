@@ -1,0 +1,39 @@
+package dev.earshot.runtime.sideline;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Spec;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+
+/**
+ * Recognises the algorithms that may do without a member. They claim that all decide the same input. So a smaller heard-of set
+ * only chooses among values that some process has proposed. A commit protocol cannot claim that: it aborts if it misses a vote,
+ * although all have voted yes.
+ */
+public final class ConsensusOnInputs {
+    private ConsensusOnInputs() {}
+
+    /** Whether the specification claims agreement, and {@link Consensus#validity} after every round. */
+    public static boolean isClaimedBy(Spec<?> spec) {
+        return spec.agreesOnOutput()
+                && spec.claims().stream()
+                        .anyMatch(claim -> claim instanceof Spec.Claim.OfPair<?> pair
+                                && (pair.kind() == Spec.Claim.Kind.INVARIANT || pair.kind() == Spec.Claim.Kind.PROPERTY)
+                                && pair.after().isEmpty()
+                                && isValidity(pair.claim()));
+    }
+
+    /** The name of a claim is the author's, and says nothing. Its serialised form names the method that has made it. */
+    private static boolean isValidity(Object claim) {
+        if (claim.getClass().getNestHost() != Consensus.class || !claim.getClass().isSynthetic()) {
+            return false;
+        }
+        try {
+            Method form = claim.getClass().getDeclaredMethod("writeReplace");
+            form.setAccessible(true);
+            return ((SerializedLambda) form.invoke(claim)).getImplMethodName().startsWith("lambda$validity$");
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the claims of Consensus are not serialisable", e);
+        }
+    }
+}
