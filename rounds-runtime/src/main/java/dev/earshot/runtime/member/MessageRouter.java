@@ -54,28 +54,24 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             notLive(from, kind, number, round, payload);
             return;
         }
-        if (it.result != null && kind < Batch.DONE && isSidelined(from) && context.tells()) {
-            // no further rounds are run for it
-            if (asks(kind) && !hasAnswersQueued(from, kind, round)) {
-                outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
-            }
-            return;
-        }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
+        // a sidelined member is told the result, and no further rounds are run for it
+        boolean isOnlyTold = it.result != null && isSidelined(from) && context.tells();
         if (it.result != null && asks(kind)) {
             // those that remain may be too few to take the sender through further rounds
             boolean deserted = !it.gone.isEmpty() && round >= machine.round();
-            if ((deserted || machine.owesResult(round, clock))
+            if ((isOnlyTold || deserted || machine.owesResult(round, clock))
                     && !hasAnswersQueued(from, kind, round)
                     && context.tells()) {
                 outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
             }
         }
         if (kind < Batch.PRESENT) {
-            machine.received(from, round, PROGRESS[kind - Batch.ROUND], arriving(it, from, round, payload), clock);
+            SenderStatus status = isOnlyTold ? SenderStatus.DONE : PROGRESS[kind - Batch.ROUND];
+            machine.received(from, round, status, arriving(it, from, round, payload), clock);
         } else if (kind < Batch.DONE) {
-            machine.present(from, round, PROGRESS[kind - Batch.PRESENT], clock);
+            machine.present(from, round, isOnlyTold ? SenderStatus.DONE : PROGRESS[kind - Batch.PRESENT], clock);
         } else if (kind == Batch.DONE) {
             machine.peerDone(from, clock);
         } else if (kind == Batch.GONE) {
