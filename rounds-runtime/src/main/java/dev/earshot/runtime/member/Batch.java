@@ -114,6 +114,15 @@ public final class Batch {
         cut(kept);
     }
 
+    /** Whether it was sent only for the sake of its report. Flow control is then to act as if it had not been sent. */
+    boolean isOnlyReport() {
+        int reports = 0;
+        while (reports < size && kinds[reports] == REPORT) {
+            reports++;
+        }
+        return reports > 0 && reports == size;
+    }
+
     /** The number of messages. */
     public int size() {
         return size;

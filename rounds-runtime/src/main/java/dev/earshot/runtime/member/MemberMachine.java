@@ -2,7 +2,6 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.progress.LatenessReport;
 import dev.earshot.runtime.sideline.Sidelining;
-import java.util.function.IntFunction;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
@@ -49,7 +48,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
 
-    private final IntFunction<PaceReport> reports = this::reportFor;
+    private final MemberOutbox.Reports reports = this::reportFor;
     /** When the last flush began, on the clock of the process. */
     private long flushedAt;
 
@@ -313,7 +312,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
-            turn.heard(from);
+            if (!batch.isOnlyReport()) {
+                turn.heard(from);
+            }
             if (turn.silent().contains(from)) {
                 suspect(turn.silent().without(Pid.of(from)), now);
             }
@@ -450,8 +451,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         outbox.flush(reports);
     }
 
-    private PaceReport reportFor(int peer) {
-        PaceReport report = live.recovery.reportFor(peer, turn.clock());
+    private PaceReport reportFor(int peer, Batch batch) {
+        PaceReport report = batch.isOnlyReport() ? null : live.recovery.reportFor(peer, turn.clock());
         Sidelining sidelining = context.sidelining();
         LatenessReport lateness = sidelining == null ? null : sidelining.reportFor(peer, flushedAt);
         return lateness == null ? report : Objects.requireNonNullElse(report, PaceReport.EMPTY).with(lateness);

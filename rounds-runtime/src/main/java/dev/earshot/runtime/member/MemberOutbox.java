@@ -1,11 +1,15 @@
 package dev.earshot.runtime.member;
 
-import java.util.function.IntFunction;
 import dev.earshot.runtime.progress.PaceReport;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
 final class MemberOutbox {
+    /** Gives the report that a batch to a peer carries; null for most. */
+    interface Reports {
+        PaceReport of(int peer, Batch batch);
+    }
+
     private final int n;
     private final MemberInterceptor<?> environment;
     private final Transport transport;
@@ -57,15 +61,15 @@ final class MemberOutbox {
         return batch;
     }
 
-    /** Gives all to the transport. A batch carries the report that there is for its receiver, if any. */
-    void flush(IntFunction<PaceReport> reports) {
+    /** Gives all to the transport. */
+    void flush(Reports reports) {
         gathered = 0;
         for (int q = 0; q < n; q++) {
             Batch batch = outgoing[q];
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                PaceReport report = reports.apply(q);
+                PaceReport report = reports.of(q, batch);
                 if (report != null) {
                     batch.report = report;
                 }
