@@ -49,7 +49,9 @@ final class LatenessDetector {
     private long judgedAt;
 
     /** The round trip to a majority, or what is left of an earlier and longer one. */
-    private long usual;
+    private long draining;
+
+    private boolean wasAnyLate;
 
     private PidSet complaints = PidSet.empty();
 
@@ -64,9 +66,9 @@ final class LatenessDetector {
         return complaints;
     }
 
-    /** Whether some peer was late in the last beat, which is not yet a complaint. */
+    /** Whether some peer was late in the last beat, even if a queue may excuse it. That is not yet a complaint. */
     boolean wasAnyLate() {
-        return Arrays.stream(peers).anyMatch(it -> it.streak > 0);
+        return wasAnyLate;
     }
 
     /** Whether the peer has stopped answering while a majority has not. */
@@ -90,13 +92,17 @@ final class LatenessDetector {
     void judge(PidSet asked, long margin, long now) {
         beat++;
         countSilence(asked, now);
-        usual = Math.max(tripToMajority(), usual == 0 ? 0 : usual - (now - judgedAt) / DRAINING);
+        long majority = tripToMajority();
+        draining = Math.max(majority, draining == 0 ? 0 : draining - (now - judgedAt) / DRAINING);
         judgedAt = now;
+        wasAnyLate = Arrays.stream(peers).anyMatch(it -> it.trip > FACTOR * majority + margin);
 
         PidSet late = PidSet.empty();
         PidSet held = PidSet.empty();
         for (int q = 0; q < peers.length; q++) {
             Peer peer = peers[q];
+            // a queue delays answers, and does not stop them
+            long usual = peer.unanswered > STREAK ? majority : draining;
             peer.streak = peer.trip > FACTOR * usual + margin ? peer.streak + 1 : 0;
             if (peer.streak >= STREAK) {
                 renewComplaint(peer);
