@@ -56,12 +56,12 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
-        // a sidelined member is told the result, and no further rounds are run for it
+        // no further rounds are run for a sidelined member: it counts as done, and is told the result if it needs them
         boolean isOnlyTold = it.result != null && isSidelined(from) && context.tells();
         if (it.result != null && asks(kind)) {
             // those that remain may be too few to take the sender through further rounds
-            boolean deserted = !it.gone.isEmpty() && round >= machine.round();
-            if ((isOnlyTold || deserted || machine.owesResult(round, clock))
+            boolean deserted = (isOnlyTold || !it.gone.isEmpty()) && round >= machine.round();
+            if ((deserted || machine.owesResult(round, clock))
                     && !hasAnswersQueued(from, kind, round)
                     && context.tells()) {
                 outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
