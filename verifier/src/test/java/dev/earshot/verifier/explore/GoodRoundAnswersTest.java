@@ -26,6 +26,9 @@ class GoodRoundAnswersTest {
     private static final String BROADCAST = "out.broadcast(x);";
     private static final String WHEN_COMPLETE = ends("when(PerRound.complete())");
     private static final String WHEN_NOT_EMPTY = ends("when(PerRound.nonEmpty())");
+    private static final String COORDINATOR_IS_HEARD = "when(PerRound.coordinatorHeardByAll(p -> p.coord()))";
+    private static final String COMPLETE_IF_ODD =
+            "when(\"complete if odd\", g -> g.forAll(p -> p.t == 0 || g.heardCount(p) == g.n()))";
 
     private static Map<String, Protocol<?>> protocols;
 
@@ -131,6 +134,14 @@ class GoodRoundAnswersTest {
                                 "stuck or waits",
                                 "if (in.isEmpty()) t = 1; if (t == 0 && in.isComplete()) decide(0);",
                                 ends("from(\"free\", g -> g.none(p -> p.t == 1)).when(PerRound.nonEmpty())")),
+                        sketch(
+                                "every other",
+                                "t = 1 - t; if (id() == coord() && in.isComplete()) decide(0);",
+                                ends(COMPLETE_IF_ODD + ".then()." + COMPLETE_IF_ODD)),
+                        sketch(
+                                "two phases",
+                                "if (in.isComplete()) decide(0);",
+                                ends(COORDINATOR_IS_HEARD + ".then()." + COORDINATOR_IS_HEARD)),
                         sketch(
                                 "too strong",
                                 leads,
@@ -294,6 +305,16 @@ class GoodRoundAnswersTest {
         assertThat(answer("stuck or waits").evidence())
                 .contains(
                         "the good rounds can be met although no live process hears p1; without a crash, a stable network suffices in this group, starting from \"free\"");
+    }
+
+    @Test
+    void a_crash_is_not_tolerated_if_the_good_rounds_can_only_be_met_one_by_one() {
+        assertThat(answer("every other").answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void a_crash_is_tolerated_if_the_good_rounds_can_be_met_with_any_choice_of_coordinators() {
+        assertThat(answer("two phases").headline()).isEqualTo("the algorithm blocks after p1 has crashed");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
+import dev.earshot.verifier.explore.search.CrashTolerance.Tolerated;
 import dev.earshot.verifier.explore.state.Product;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
@@ -10,11 +11,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -26,9 +25,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>Only coins give such a network a choice. So a cycle blocks only if no edge leaves its strongly connected component;
  * from any other cycle, a fair coin escapes.
  *
- * <p>Processes may crash only where the good rounds tolerate that: for each good round, some round of the cycle satisfies
- * its conditions although no other process hears them. A crashed process still listens in the model, so {@link GoalAfterCrashes}
- * judges the goal.
+ * <p>Processes may crash only where the good rounds tolerate that, which {@link CrashTolerance} decides from the states of the
+ * cycle. A crashed process still listens in the model, so {@link GoalAfterCrashes} judges the goal.
  *
  * @param <P> the process
  */
@@ -39,13 +37,10 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
     private final int n;
     private final int everybody;
     private final HeardOfAssignments<P> assumed;
-    private final List<HeardOfAssignments<P>> goodRounds;
+    private final CrashTolerance<P> tolerance;
 
     /** Whether the assumptions have forbidden a round in which all hear each other. */
     private boolean isForbidden;
-
-    /** What the assumptions allow in a state, and what a good round does. */
-    private record Allowed(List<Product> assumed, List<Product> good) {}
 
     /** Only these processes are heard by others. */
     private final class Stable implements RoundGraph.Network {
@@ -87,9 +82,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         this.n = plan.setup().n();
         this.everybody = (1 << n) - 1;
         this.assumed = new HeardOfAssignments<>(plan, plan.setup().assumptions());
-        this.goodRounds = IntStream.range(0, prefixes.phases.links().size())
-                .mapToObj(link -> new HeardOfAssignments<>(plan, prefixes.conditions(link)))
-                .toList();
+        this.tolerance = new CrashTolerance<>(prefixes, assumed);
     }
 
     StableRuns run() {
@@ -110,10 +103,14 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 Graph whole = closure.whole();
                 int[] component = whole.components();
                 BitSet open = whole.left(component);
-                Map<Integer, Boolean> tolerates = new HashMap<>();
+                Map<Integer, Tolerated> tolerated = new HashMap<>();
                 IntPredicate isTrap = node -> !open.get(component[node])
-                        && tolerates.computeIfAbsent(
-                                component[node], number -> tolerates(live, states(closure.graph, component, number)));
+                        && (live == everybody
+                                || tolerated.computeIfAbsent(
+                                                component[node],
+                                                number ->
+                                                        tolerance.from(states(closure.graph, component, number), live))
+                                        == Tolerated.YES);
                 Map<Integer, Boolean> misses = new HashMap<>();
                 IntPredicate isMissed = node -> misses.computeIfAbsent(
                         component[node],
@@ -134,6 +131,9 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 dependsOnCrashed |= closure.cycle(whole, component, isTrap).isPresent();
                 needsLuck |= closure.cycle(whole, component, node -> open.get(component[node]))
                         .isPresent();
+                if (tolerated.containsValue(Tolerated.UNKNOWN)) {
+                    unknown = unknown.or(() -> Optional.of("it is not known which crashes the good rounds tolerate"));
+                }
             }
             if (closure.graph.hasThrown()) {
                 unknown = Optional.of("the code throws in a stable network");
@@ -157,20 +157,9 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 : new StableRuns.OutOfBudget();
     }
 
-    /** All processes, and then the smaller sets with which each good round is possible in some reachable state. */
+    /** All processes, and then the smaller sets that the good rounds may tolerate, the largest first. */
     private List<Integer> liveSets() {
-        List<Integer> sets =
-                new ArrayList<>(IntStream.range(1, everybody).boxed().toList());
-        for (int link = 0; link < goodRounds.size() && !sets.isEmpty(); link++) {
-            Set<Allowed> possible = new HashSet<>();
-            for (int number = 0; number < prefixes.size(); number++) {
-                int[] state = prefixes.state(number);
-                if (isPlaceOf(link, state)) {
-                    possible.add(allowed(link, state));
-                }
-            }
-            sets.removeIf(live -> possible.stream().noneMatch(allowed -> isGood(allowed, live)));
-        }
+        List<Integer> sets = new ArrayList<>(tolerance.candidates());
         sets.sort(Comparator.comparingInt(Integer::bitCount).reversed());
         sets.add(0, everybody);
         return sets;
@@ -181,25 +170,5 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 .filter(node -> component[node] == number)
                 .mapToObj(graph::state)
                 .toList();
-    }
-
-    private boolean tolerates(int live, List<int[]> states) {
-        return live == everybody
-                || IntStream.range(0, goodRounds.size())
-                        .allMatch(link -> states.stream()
-                                .anyMatch(state -> isPlaceOf(link, state) && isGood(allowed(link, state), live)));
-    }
-
-    private boolean isPlaceOf(int link, int[] state) {
-        return plan.rounds().order().place(state[StateLayout.ROUND])
-                == plan.rounds().order().inPhases(link);
-    }
-
-    private Allowed allowed(int link, int[] state) {
-        return new Allowed(assumed.of(state), goodRounds.get(link).of(state));
-    }
-
-    private boolean isGood(Allowed allowed, int live) {
-        return new StableHearing(n, live).meets(allowed.assumed(), allowed.good());
     }
 }
