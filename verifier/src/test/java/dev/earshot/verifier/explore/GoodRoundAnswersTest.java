@@ -143,6 +143,14 @@ class GoodRoundAnswersTest {
                                 "if (in.isComplete()) decide(0);",
                                 ends(COORDINATOR_IS_HEARD + ".then()." + COORDINATOR_IS_HEARD)),
                         sketch(
+                                "assumes a coordinator",
+                                "if (in.isComplete()) decide(0);",
+                                "spec.assume(PerRound.coordinatorHeardByAll(p -> p.coord()));" + WHEN_NOT_EMPTY),
+                        sketch(
+                                "assumes one crash",
+                                "if (id() == coord() && in.has(id())) decide(0);",
+                                "spec.assume(PerRound.synchronousCrash(p -> 1));" + WHEN_NOT_EMPTY),
+                        sketch(
                                 "too strong",
                                 leads,
                                 ends("then(\"early\", Consensus.allDecided()).when(PerRound.complete())"))),
@@ -315,6 +323,20 @@ class GoodRoundAnswersTest {
     @Test
     void a_crash_is_tolerated_if_the_good_rounds_can_be_met_with_any_choice_of_coordinators() {
         assertThat(answer("two phases").headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+    }
+
+    @Test
+    void a_run_that_the_assumptions_end_after_a_crash_has_not_reached_the_goal() {
+        TerminationDiagnosis answer = answer("assumes a coordinator");
+
+        assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
+        assertThat(answer.evidence())
+                .contains("for n=2, the assumptions forbid some round of a stable network after a crash of p1");
+    }
+
+    @Test
+    void a_process_that_has_crashed_in_the_prefix_need_not_be_heard_again() {
+        assertThat(answer("assumes one crash", 3).answer()).isEqualTo(Answer.TOO_WEAK);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,12 +23,13 @@ final class Closure<P extends RoundProcess<?, ?>> {
 
     final RoundGraph<P> graph;
 
-    /** A node that is at the goal has no edges here. */
+    /** A node that is at the goal has no edges here. Nor has one of the {@link #deadEnds}. */
     final Graph edges = new Graph();
 
     private final Prefixes<P> prefixes;
     private final Predicate<int[]> isGoal;
     private final BitSet roots = new BitSet();
+    private final BitSet deadEnds = new BitSet();
     private int taken;
     private boolean isCut;
     private boolean isEndless;
@@ -62,7 +64,9 @@ final class Closure<P extends RoundProcess<?, ?>> {
                 isCut = true;
                 return false;
             }
-            int[] successors = isGoal.test(graph.state(node)) ? new int[0] : graph.expand(node);
+            boolean isAtGoal = isGoal.test(graph.state(node));
+            int[] successors = isAtGoal ? new int[0] : graph.expand(node);
+            deadEnds.set(node, !isAtGoal && successors.length == 0);
             edges.add(successors, new int[successors.length]);
         }
         return true;
@@ -85,6 +89,11 @@ final class Closure<P extends RoundProcess<?, ?>> {
     /** The nodes of the starts that are closed. */
     BitSet roots() {
         return roots;
+    }
+
+    /** The nodes that are not at the goal, and that no round of the network leaves. */
+    IntStream deadEnds() {
+        return deadEnds.stream();
     }
 
     /** Whether there is such a start that is not at the goal already. */

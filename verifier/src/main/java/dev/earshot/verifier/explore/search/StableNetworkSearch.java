@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
  * coordinators, and the goal is never reached.
  *
  * <p>Only coins give such a network a choice. So a cycle blocks only if no edge leaves its strongly connected component;
- * from any other cycle, a fair coin escapes.
+ * from any other cycle, a fair coin escapes. A run that cannot go on has neither blocked nor reached the goal, so it
+ * leaves the answer open.
  *
  * <p>Processes may crash only where the good rounds tolerate that, which {@link CrashTolerance} decides from the states of the
  * cycle. A crashed process still listens in the model, so {@link GoalAfterCrashes} judges the goal.
@@ -39,9 +41,6 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
     private final HeardOfAssignments<P> assumed;
     private final CrashTolerance<P> tolerance;
 
-    /** Whether the assumptions have forbidden a round in which all hear each other. */
-    private boolean isForbidden;
-
     /** Only these processes are heard by others. */
     private final class Stable implements RoundGraph.Network {
         private final int live;
@@ -54,11 +53,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
 
         @Override
         public List<Product> hearing(int[] state, int position) {
-            List<Product> allowed = hearing.within(assumed.of(state));
-            // where processes have crashed already, another set of live ones stands for the state
-            isForbidden |=
-                    allowed.isEmpty() && live == everybody && plan.layout().aliveOf(state) == everybody;
-            return allowed;
+            return hearing.within(assumed.of(state));
         }
 
         /** As when the algorithm runs, a crashed process has its turns too. */
@@ -73,6 +68,23 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
 
         GoalAfterCrashes goal(int[] state) {
             return GoalAfterCrashes.of(prefixes, PidSet.ofBits(live), state);
+        }
+
+        /** Where one of the live processes has crashed in the prefix, another set of live ones stands for the state. */
+        boolean standsFor(int[] state) {
+            return (live & ~plan.layout().aliveOf(state)) == 0;
+        }
+
+        /** Why no round follows this state. */
+        String whyStuck(int[] state) {
+            if (!hearing(state, 0).isEmpty()) {
+                return "a run of a stable network ends before the goal";
+            }
+            StringJoiner crashed = new StringJoiner(" and ");
+            PidSet.ofBits(everybody & ~live).forEach(p -> crashed.add(p.toString()));
+            return live == everybody
+                    ? "the assumptions forbid a round in which all processes hear each other"
+                    : "the assumptions forbid some round of a stable network after a crash of " + crashed;
         }
     }
 
@@ -91,6 +103,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         }
         Optional<String> unknown = Optional.empty();
         boolean dependsOnCrashed = false;
+        boolean sufficesWithoutCrash = false;
         boolean needsLuck = false;
         boolean isOfAllStarts = true;
         boolean isOfSomeStart = true;
@@ -122,11 +135,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                             prefixes.lasso(closure.graph, cycle.get())
                                     .checked(any -> plan.setup().assumptions()),
                             PidSet.ofBits(everybody & ~live),
-                            live != everybody
-                                    && !isForbidden
-                                    && unknown.isEmpty()
-                                    && isOfAllStarts
-                                    && prefixes.areAll());
+                            sufficesWithoutCrash);
                 }
                 dependsOnCrashed |= closure.cycle(whole, component, isTrap).isPresent();
                 needsLuck |= closure.cycle(whole, component, node -> open.get(component[node]))
@@ -138,12 +147,15 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
             if (closure.graph.hasThrown()) {
                 unknown = Optional.of("the code throws in a stable network");
             }
-            unknown = unknown.or(closure::endless);
+            unknown = unknown.or(() -> closure.deadEnds()
+                            .mapToObj(closure.graph::state)
+                            .filter(network::standsFor)
+                            .findFirst()
+                            .map(network::whyStuck))
+                    .or(closure::endless);
+            sufficesWithoutCrash |= live == everybody && unknown.isEmpty() && closure.isComplete() && prefixes.areAll();
             isOfAllStarts &= closure.isComplete();
             isOfSomeStart &= closure.isComplete() || closure.hasClosedAny();
-        }
-        if (isForbidden) {
-            return new StableRuns.Unknown("the assumptions forbid a round in which all processes hear each other");
         }
         if (unknown.isPresent()) {
             return new StableRuns.Unknown(unknown.get());
