@@ -40,6 +40,11 @@ class GoodRoundAnswersTest {
         return "spec.termination(\"ends\").when(PerRound.majority()).then(\"done\", g -> " + goal + ");";
     }
 
+    private static String whenFresh(String goal) {
+        return "spec.termination(\"ends\").from(\"fresh\", g -> g.forAll(p -> p.t == 0)).then(\"done\", g -> g.forAll(p -> "
+                + goal + "));";
+    }
+
     private static Sketch sketch(String name, String update, String claims) {
         return new Sketch(name, "int x; int t;", "x = input;", BROADCAST, update, claims);
     }
@@ -150,6 +155,8 @@ class GoodRoundAnswersTest {
                                 "assumes one crash",
                                 "if (id() == coord() && in.has(id())) decide(0);",
                                 "spec.assume(PerRound.synchronousCrash(p -> 1));" + WHEN_NOT_EMPTY),
+                        sketch("passes the mark", "if (t < 3) t++;", whenFresh("p.t == g.n()")),
+                        sketch("stays at the mark", "if (t < 3) t++;", whenFresh("p.t >= g.n()")),
                         sketch(
                                 "too strong",
                                 leads,
@@ -161,13 +168,20 @@ class GoodRoundAnswersTest {
         return answer(name, 2);
     }
 
-    private static TerminationDiagnosis answer(String name, int n) {
+    private static TerminationDiagnosis answer(String name, int... sizes) {
+        return findings(name, sizes).diagnosis(new Trial.None());
+    }
+
+    private static TerminationFindings findings(String name, int... sizes) {
         Protocol<?> protocol = protocols.get(name);
         TerminationFindings findings =
                 new TerminationFindings(protocol.spec().terminations().get(0));
-        findings.search(
-                protocol, Sketch.among(n).withBudget(new ExplorationOptions.Budget(5_000, 1L << 28, Optional.empty())));
-        return findings.diagnosis(new Trial.None());
+        for (int n : sizes) {
+            findings.search(
+                    protocol,
+                    Sketch.among(n).withBudget(new ExplorationOptions.Budget(5_000, 1L << 28, Optional.empty())));
+        }
+        return findings;
     }
 
     @Test
@@ -337,6 +351,29 @@ class GoodRoundAnswersTest {
     @Test
     void a_process_that_has_crashed_in_the_prefix_need_not_be_heard_again() {
         assertThat(answer("assumes one crash", 3).answer()).isEqualTo(Answer.TOO_WEAK);
+    }
+
+    @Test
+    void the_number_that_one_group_needs_is_checked_in_the_others() {
+        TerminationDiagnosis answer = answer("passes the mark", 1, 2);
+
+        assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
+        assertThat(answer.evidence())
+                .containsExactly("for n=1, the goal can hold, and be false again after further good rounds");
+        assertThat(answer("stays at the mark", 1, 2, 3).headline())
+                .isEqualTo("for n=1 to 3, the good rounds suffice if they come 3 times");
+    }
+
+    @Test
+    void a_size_is_not_covered_if_one_of_its_searches_has_run_out_of_budget() {
+        TerminationFindings findings = findings("stays at the mark", 1, 2);
+
+        findings.search(
+                protocols.get("stays at the mark"),
+                Sketch.among(1).withBudget(new ExplorationOptions.Budget(1, 1, Optional.empty())));
+
+        assertThat(findings.diagnosis(new Trial.None()).headline())
+                .isEqualTo("for n=2, the good rounds suffice if they come 2 times");
     }
 
     @Test

@@ -20,10 +20,18 @@ import org.jspecify.annotations.NullMarked;
  * once, until the goal holds wherever they end. Continuing one counterexample would give too small a number, since a longer
  * prefix may leave more to repair.
  *
+ * <p>Another group may need a larger number, and a goal can be lost again. So the good rounds are then followed further, until
+ * they end only in states from which they have been seen to reach the goal.
+ *
  * @param <P> the process
  */
 @NullMarked
 final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph.Network {
+    private static final Repetitions GOAL_IS_LOST =
+            new Repetitions.Unknown("the goal can hold, and be false again after further good rounds");
+    private static final Repetitions TOO_MANY =
+            new Repetitions.Unknown("good rounds come at most " + GoodPhases.mostTimes() + " times");
+
     private final Prefixes<P> prefixes;
     private final int stated;
     private final List<GoodPhases.Link<P>> links;
@@ -33,6 +41,64 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
 
     private final Closure<P> closure;
     private final Map<Integer, int[]> beyondGoal = new HashMap<>();
+
+    /** The nodes in which the runs from all starts are after the same rounds. A step that fails returns the reason. */
+    private final class Level {
+        private final int statesAtFirst = closure.graph.size();
+        private final long stepsAtFirst = closure.graph.steps();
+
+        /** Each round replaces the set, and leaves the old one as it is. */
+        BitSet nodes = closure.roots();
+
+        /** Whether the goal held in all nodes when the good rounds last ended. */
+        boolean isAtGoal;
+
+        /** The claims that could be false the last time. */
+        final List<String> broken = new ArrayList<>();
+
+        /** Lets the good rounds come, which makes so many times. */
+        Optional<Repetitions> goodRounds(int times) {
+            broken.clear();
+            for (int link = 0; link < links.size(); link++) {
+                Optional<Repetitions> failure = round(times);
+                if (failure.isPresent()) {
+                    return failure;
+                }
+                isAtGoal = holdsOfAll(link, nodes);
+                if (!isAtGoal) {
+                    broken.add(links.get(link).reached());
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** Lets the rest of their last phase pass. */
+        Optional<Repetitions> finishPhase(int times) {
+            Optional<Repetitions> failure = Optional.empty();
+            for (int position = links.size(); position < period() && failure.isEmpty(); position++) {
+                failure = round(times);
+            }
+            return failure;
+        }
+
+        private Optional<Repetitions> round(int times) {
+            BitSet next = new BitSet();
+            for (int node = nodes.nextSetBit(0); node >= 0; node = nodes.nextSetBit(node + 1)) {
+                if (prefixes.isSpent(closure.graph.size() - statesAtFirst, closure.graph.steps() - stepsAtFirst)) {
+                    return Optional.of(new Repetitions.OutOfBudget());
+                }
+                IntStream.of(successors(node)).forEach(next::set);
+            }
+            nodes = next;
+            if (closure.graph.hasThrown()) {
+                return Optional.of(new Repetitions.Unknown("the code throws in a good round"));
+            }
+            return nodes.isEmpty()
+                    ? Optional.of(new Repetitions.Unknown(
+                            "no heard-of sets satisfy the conditions " + times + " times in a row"))
+                    : Optional.empty();
+        }
+    }
 
     /** @param stated how often the claim lets them come */
     RepetitionSearch(Prefixes<P> prefixes, int stated) {
@@ -75,42 +141,54 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
     }
 
     private Repetitions least() {
-        int states = closure.graph.size();
-        long steps = closure.graph.steps();
-        BitSet level = closure.roots();
+        Level level = new Level();
         int least = 0;
         for (int times = 1; times <= GoodPhases.mostTimes(); times++) {
-            List<String> broken = new ArrayList<>();
-            for (int position = 0; position < period(); position++) {
-                BitSet next = new BitSet();
-                for (int node = level.nextSetBit(0); node >= 0; node = level.nextSetBit(node + 1)) {
-                    if (prefixes.isSpent(closure.graph.size() - states, closure.graph.steps() - steps)) {
-                        return new Repetitions.OutOfBudget();
-                    }
-                    IntStream.of(successors(node)).forEach(next::set);
+            BitSet before = level.nodes;
+            Optional<Repetitions> failure = level.goodRounds(times);
+            if (failure.isPresent()) {
+                return failure.get();
+            }
+            if (level.isAtGoal) {
+                least = least == 0 ? times : least;
+                if (times >= stated) {
+                    return enough(least, times, before, level);
                 }
-                level = next;
-                if (closure.graph.hasThrown() || level.isEmpty()) {
-                    return new Repetitions.Unknown(
-                            closure.graph.hasThrown()
-                                    ? "the code throws in a good round"
-                                    : "no heard-of sets satisfy the conditions " + times + " times in a row");
-                }
-                if (position < links.size() && !holdsOfAll(position, level)) {
-                    broken.add(links.get(position).reached());
-                    if (position == links.size() - 1 && least > 0) {
-                        return new Repetitions.Unknown(
-                                "the goal can hold, and be false again after further good rounds");
-                    }
-                } else if (position == links.size() - 1) {
-                    least = least == 0 ? times : least;
-                    if (times >= stated) {
-                        return new Repetitions.Enough(least, broken, closure.isComplete());
-                    }
-                }
+            } else if (least > 0) {
+                return GOAL_IS_LOST;
+            }
+            failure = level.finishPhase(times);
+            if (failure.isPresent()) {
+                return failure.get();
             }
         }
         return new Repetitions.Unknown("the goal can be false after each of " + GoodPhases.mostTimes() + " times");
+    }
+
+    /**
+     * Finds out up to which number the goal goes on holding.
+     *
+     * @param done how often the good rounds have come
+     * @param before where they began the last time
+     */
+    private Repetitions enough(int least, int done, BitSet before, Level level) {
+        List<String> falseClaims = List.copyOf(level.broken);
+        BitSet leadToGoal = (BitSet) before.clone();
+        for (int times = done + 1; times <= GoodPhases.mostTimes(); times++) {
+            Optional<Repetitions> failure = level.finishPhase(times - 1);
+            if (failure.isEmpty()) {
+                if (level.nodes.stream().allMatch(leadToGoal::get)) {
+                    break;
+                }
+                leadToGoal.or(level.nodes);
+                failure = level.goodRounds(times);
+            }
+            if (failure.isPresent() || !level.isAtGoal) {
+                return new Repetitions.Enough(
+                        least, times - 1, failure.orElse(GOAL_IS_LOST), falseClaims, closure.isComplete());
+            }
+        }
+        return new Repetitions.Enough(least, GoodPhases.mostTimes(), TOO_MANY, falseClaims, closure.isComplete());
     }
 
     /** The goal must hold when the good rounds end, so they go on where it holds earlier. */

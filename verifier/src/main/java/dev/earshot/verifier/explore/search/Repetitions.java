@@ -8,12 +8,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public sealed interface Repetitions {
     /**
-     * The goal holds if they come so often, or more often up to the stated number. A run misses it for each smaller one.
+     * The goal holds if they come so often, or more often up to a limit. A run misses it for each smaller number.
      *
+     * @param upTo the limit, which is at least the stated number
+     * @param beyond why nothing is said of a larger number: {@link OutOfBudget} or {@link Unknown}
      * @param falseClaims the claims of earlier good rounds that can still be false the last time
      * @param isOfAllStarts whether the budget sufficed for every start that was reached
      */
-    record Enough(int times, List<String> falseClaims, boolean isOfAllStarts) implements Repetitions {}
+    record Enough(int times, int upTo, Repetitions beyond, List<String> falseClaims, boolean isOfAllStarts)
+            implements Repetitions {}
 
     /** They can repeat for ever without the goal, as this executed lasso shows. */
     record Never(Trace lasso) implements Repetitions {}

@@ -10,11 +10,20 @@ import java.util.stream.Collectors;
 final class SearchedGroups {
     private final SortedSet<Integer> whole = new TreeSet<>();
     private final SortedSet<Integer> partial = new TreeSet<>();
+    private final SortedSet<Integer> open = new TreeSet<>();
 
     /** A size with several values of the parameters is covered only if each is. */
     void add(int n, boolean isWhole) {
-        (isWhole ? whole : partial).add(n);
+        (isWhole && !open.contains(n) ? whole : partial).add(n);
         whole.removeAll(partial);
+    }
+
+    /** Takes in a search that has shown nothing, so that its size is not covered whatever others show. */
+    void addOpen(int n) {
+        open.add(n);
+        if (whole.remove(n)) {
+            partial.add(n);
+        }
     }
 
     boolean isEmpty() {

@@ -25,14 +25,9 @@ public final class TerminationFindings {
 
     private final GoodPhases<?> phases;
     private final TerminationWording wording;
-    private final SearchedGroups repeated = new SearchedGroups();
+    private final RepetitionCounts counts = new RepetitionCounts();
     private final SearchedGroups stable = new SearchedGroups();
     private final Set<String> falseClaims = new LinkedHashSet<>();
-
-    private int times = 1;
-
-    /** The size of the first group that needs so many times; 0 before there is one. */
-    private int neededAmong;
 
     private Optional<Trace> never = Optional.empty();
     private Optional<StableRuns.Block> block = Optional.empty();
@@ -70,15 +65,21 @@ public final class TerminationFindings {
                                 && protocol.telling().results().goal(it).isPresent());
         found.repetitions().ifPresent(it -> add(it, options.n(), isWhole));
         found.stable().ifPresent(it -> add(it, options.n(), isWhole));
-        found.stopped().ifPresent(why -> skipped = Optional.of(why));
+        found.stopped().ifPresent(why -> {
+            skipped = Optional.of(why);
+            counts.addOpen(options.n());
+            stable.addOpen(options.n());
+        });
     }
 
     private void add(Repetitions found, int n, boolean isWhole) {
         if (found instanceof Repetitions.Enough enough) {
-            repeated.add(n, isWhole && enough.isOfAllStarts());
+            counts.add(n, enough, isWhole && enough.isOfAllStarts());
             falseClaims.addAll(enough.falseClaims());
-            atLeast(enough.times(), n);
-        } else if (found instanceof Repetitions.Never lasso) {
+            return;
+        }
+        counts.addOpen(n);
+        if (found instanceof Repetitions.Never lasso) {
             never = Optional.of(lasso.lasso());
         } else if (found instanceof Repetitions.Unknown unknown) {
             doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
@@ -98,13 +99,7 @@ public final class TerminationFindings {
             doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
         } else {
             skipped = Optional.of(OUT_OF_BUDGET);
-        }
-    }
-
-    private void atLeast(int count, int n) {
-        if (count > times || neededAmong == 0) {
-            times = count;
-            neededAmong = n;
+            stable.addOpen(n);
         }
     }
 
@@ -112,7 +107,7 @@ public final class TerminationFindings {
     public void addRefutation(Trace run) {
         String broken = run.violation().orElseThrow().claim();
         if (isNamed(phases.links().get(phases.links().size() - 1), broken)) {
-            atLeast(phases.timesStated().orElse(1) + 1, run.schedule().n());
+            counts.atLeast(phases.timesStated().orElse(1) + 1, run.schedule().n());
         }
         addFalseClaim(broken);
     }
@@ -136,7 +131,9 @@ public final class TerminationFindings {
     /** The number of repetitions that no finding speaks against, if there is one. */
     public OptionalInt times() {
         boolean isOpen = block.isEmpty() && never.isEmpty() && doubtOfRepetitions.isEmpty();
-        return isOpen && times <= GoodPhases.mostTimes() ? OptionalInt.of(times) : OptionalInt.empty();
+        return isOpen && counts.times() <= GoodPhases.mostTimes()
+                ? OptionalInt.of(counts.times())
+                : OptionalInt.empty();
     }
 
     /** The claims of earlier good rounds that can be false although the goal is reached. */
@@ -146,7 +143,7 @@ public final class TerminationFindings {
 
     /** Whether the answer covers every reachable state of the groups that were searched. */
     public boolean isWhole() {
-        return skipped.isEmpty() && repeated.areWhole() && stable.areWhole();
+        return skipped.isEmpty() && counts.checked().areWhole() && stable.areWhole();
     }
 
     /** The answer. */
@@ -159,22 +156,33 @@ public final class TerminationFindings {
                     ? wording.never(never.get(), doubtOfStableRuns.orElse(OUT_OF_BUDGET))
                     : wording.tooWeak(never.get(), stable, needsLuck, hasCrashes);
         }
+        return ofRepetitions(trial);
+    }
+
+    private TerminationDiagnosis ofRepetitions(Trial trial) {
+        int times = counts.times();
+        int neededAmong = counts.neededAmong();
+        SearchedGroups checked = counts.checked();
+        Optional<String> doubt = trial instanceof Trial.Proved ? Optional.empty() : counts.doubt();
         if (trial instanceof Trial.Refuted refuted) {
             return wording.undecided(times + (times == 1 ? " time is" : " times are") + " too few for n=" + refuted.n()
-                    + ", and the search of small groups shows no reason");
+                    + doubt.map(why -> "; " + why).orElse(", and the search of small groups shows no reason"));
         }
         if (times().isEmpty()) {
             return wording.undecided(
                     doubtOfRepetitions.orElse("more than " + GoodPhases.mostTimes() + " times are needed"));
         }
+        if (doubt.isPresent()) {
+            return wording.undecided(doubt.get());
+        }
         // where the prefixes that need the most were cut short, longer ones may need ever more
-        if (!repeated.isWhole(neededAmong) && !(trial instanceof Trial.Proved)) {
+        if (!checked.isWhole(neededAmong) && !(trial instanceof Trial.Proved)) {
             return wording.undecided(
                     times == 1
                             ? skipped.orElse(OUT_OF_BUDGET)
                             : "at least " + times + " times are needed for n=" + neededAmong
                                     + ", where the budget ran out");
         }
-        return wording.enough(times, neededAmong, falseClaims(), repeated, trial, mayBeTold);
+        return wording.enough(times, neededAmong, falseClaims(), checked, trial, mayBeTold);
     }
 }
