@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis.Answer;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.search.GoodRoundSearches;
 import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.Trial;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("medium")
 class GoodRoundAnswersTest {
     private static final String BROADCAST = "out.broadcast(x);";
+    private static final String HAS_PAIR = "in.isComplete() && 2 * in.countOf(in.smallestMostOften()) >= n()";
     private static final String WHEN_COMPLETE = ends("when(PerRound.complete())");
     private static final String WHEN_NOT_EMPTY = ends("when(PerRound.nonEmpty())");
     private static final String COORDINATOR_IS_HEARD = "when(PerRound.coordinatorHeardByAll(p -> p.coord()))";
@@ -157,6 +159,11 @@ class GoodRoundAnswersTest {
                                 "spec.assume(PerRound.synchronousCrash(p -> 1));" + WHEN_NOT_EMPTY),
                         sketch("passes the mark", "if (t < 3) t++;", whenFresh("p.t == g.n()")),
                         sketch("stays at the mark", "if (t < 3) t++;", whenFresh("p.t >= g.n()")),
+                        sketch("needs a pair", "if (" + HAS_PAIR + ") decide(0);", WHEN_COMPLETE),
+                        sketch(
+                                "slow or needs a pair",
+                                "if (n() == 1 ? t == 1 : " + HAS_PAIR + ") decide(0); t = 1;",
+                                WHEN_COMPLETE),
                         sketch(
                                 "too strong",
                                 leads,
@@ -374,6 +381,22 @@ class GoodRoundAnswersTest {
 
         assertThat(findings.diagnosis(new Trial.None()).headline())
                 .isEqualTo("for n=2, the good rounds suffice if they come 2 times");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"needs a pair", "slow or needs a pair"})
+    void searches_that_have_missed_the_refuting_run_give_no_number(String name) {
+        TerminationFindings findings = findings(name, 1, 3);
+
+        findings.addRefutation(GoodRoundSearches.refutation(
+                        protocols.get(name), Sketch.among(3).withValues(3), "ends")
+                .orElseThrow());
+
+        TerminationDiagnosis answer = findings.diagnosis(new Trial.None());
+        assertThat(answer.times()).isEmpty();
+        assertThat(answer.evidence())
+                .containsExactly("for n=3, the search has missed the refuting run, so it may miss others too");
+        assertThat(findings.diagnosis(new Trial.Proved("for all n")).times()).hasValue(2);
     }
 
     @Test

@@ -23,6 +23,7 @@ final class RepetitionCounts {
 
     private int times = 1;
     private int neededAmong;
+    private Optional<String> missed = Optional.empty();
 
     /** Takes in the search of a group. There may be several of one size, with different parameters. */
     void add(int n, Repetitions.Enough found, boolean isWhole) {
@@ -35,8 +36,23 @@ final class RepetitionCounts {
         open.add(n);
     }
 
-    /** Takes in that a group of this size needs so many times. */
-    void atLeast(int count, int n) {
+    /**
+     * Takes in a run that misses the goal after so many times. It shows only that they are too few, so the next number is a
+     * guess. If the searches of its size have seen that they suffice, the searches do not cover all runs, as when an algorithm
+     * fails only with three different inputs.
+     */
+    void addRefutation(int count, int n) {
+        List<Group> ofSize = groups.stream().filter(group -> group.n() == n).toList();
+        if (!open.contains(n)
+                && !ofSize.isEmpty()
+                && ofSize.stream()
+                        .allMatch(group -> group.isWhole() && group.found().times() <= count)) {
+            missed = Optional.of("for n=" + n + ", the search has missed the refuting run, so it may miss others too");
+        }
+        atLeast(count + 1, n);
+    }
+
+    private void atLeast(int count, int n) {
         if (count > times || neededAmong == 0) {
             times = count;
             neededAmong = n;
@@ -67,13 +83,18 @@ final class RepetitionCounts {
         return checked;
     }
 
-    /** Why the number may fail in a group for which a smaller one suffices. A lack of budget is no such reason. */
+    /** Why no search can vouch that anything suffices, if a run contradicts one of them. */
+    Optional<String> missedRun() {
+        return missed;
+    }
+
+    /** Why the number may fail in a group that was searched. A lack of budget is no such reason. */
     Optional<String> doubt() {
         for (Group group : groups) {
             if (times > group.found().upTo() && group.found().beyond() instanceof Repetitions.Unknown unknown) {
                 return Optional.of("for n=" + group.n() + ", " + unknown.why());
             }
         }
-        return Optional.empty();
+        return missed;
     }
 }

@@ -107,7 +107,7 @@ public final class TerminationFindings {
     public void addRefutation(Trace run) {
         String broken = run.violation().orElseThrow().claim();
         if (isNamed(phases.links().get(phases.links().size() - 1), broken)) {
-            counts.atLeast(phases.timesStated().orElse(1) + 1, run.schedule().n());
+            counts.addRefutation(phases.timesStated().orElse(1), run.schedule().n());
         }
         addFalseClaim(broken);
     }
@@ -152,8 +152,9 @@ public final class TerminationFindings {
             return wording.blocks(block.get());
         }
         if (never.isPresent()) {
-            return doubtOfStableRuns.isPresent() || stable.isEmpty()
-                    ? wording.never(never.get(), doubtOfStableRuns.orElse(OUT_OF_BUDGET))
+            Optional<String> doubt = doubtOfStableRuns.or(counts::missedRun);
+            return doubt.isPresent() || stable.isEmpty()
+                    ? wording.never(never.get(), doubt.orElse(OUT_OF_BUDGET))
                     : wording.tooWeak(never.get(), stable, needsLuck, hasCrashes);
         }
         return ofRepetitions(trial);
