@@ -28,6 +28,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.MissingKeys;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.ComposedPhase;
@@ -384,7 +385,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined(
                     "the counterexample found among " + group(decoding) + " " + unscheduled.get());
         }
-        if (differs && indexes(relation)) {
+        if ((differs && indexes(relation))
+                || obligation.alternatives().stream()
+                        .anyMatch(each -> !MissingKeys.of(each, structure).isEmpty())) {
             return new Execution.Undefined("the counterexample found among " + group(decoding) + SOME_INTEGERS);
         }
         Optional<Definedness> unmodelled = broken(each -> !each.exact(), obligation, structure);

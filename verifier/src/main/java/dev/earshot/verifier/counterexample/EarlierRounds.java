@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.verifier.formula.structure.MissingKeys;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.transition.Definedness;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.transition.Tense;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -25,8 +27,11 @@ record EarlierRounds(List<Step> steps) {
     /** Those of a counterexample to a single round. */
     static final EarlierRounds NONE = new EarlierRounds(List.of());
 
-    /** @param structure the model, in the symbols of a single round */
-    record Step(RoundRelation relation, Structure structure, StructureReader decoding) {
+    /**
+     * @param structure the model, in the symbols of a single round
+     * @param lacksKeys whether the model of the whole phase has {@link MissingKeys}
+     */
+    record Step(RoundRelation relation, Structure structure, StructureReader decoding, BooleanSupplier lacksKeys) {
         /** The first condition of the kind that is false in the round. */
         Optional<Definedness> broken(Predicate<Definedness> kind) {
             return relation.defined().stream()
@@ -43,17 +48,20 @@ record EarlierRounds(List<Step> steps) {
             return decoding.unscheduled()
                     .map(why -> found + " " + why)
                     .or(() -> Optional.of(found + Counterexamples.SOME_INTEGERS)
-                            .filter(any -> Counterexamples.indexes(relation)))
+                            .filter(any -> Counterexamples.indexes(relation) || lacksKeys.getAsBoolean()))
                     .or(() -> broken(any -> true).map(each -> "in " + found + Counterexamples.uncovered(each)))
                     .map(Execution.Undefined::new);
         }
     }
 
     static EarlierRounds of(RoundSystem system, ComposedObligation obligation, Structure model) {
+        BooleanSupplier lacksKeys =
+                () -> !MissingKeys.of(obligation.complete(), model).isEmpty();
         return new EarlierRounds(IntStream.range(0, obligation.step())
                 .mapToObj(step -> {
                     Structure single = obligation.phase().projected(model, step);
-                    return new Step(obligation.phase().round(step), single, new StructureReader(system, single));
+                    return new Step(
+                            obligation.phase().round(step), single, new StructureReader(system, single), lacksKeys);
                 })
                 .toList());
     }

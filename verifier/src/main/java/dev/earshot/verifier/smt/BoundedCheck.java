@@ -3,6 +3,7 @@ package dev.earshot.verifier.smt;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.structure.MissingKeys;
 import dev.earshot.verifier.smt.ModelQuery.Integers;
 import dev.earshot.verifier.smt.ModelQuery.Sizes;
 import dev.earshot.verifier.smt.ModelQuery.Use;
@@ -56,6 +57,7 @@ public final class BoundedCheck {
     private void searchTogether(List<SmallGroups> all) {
         Sequent together = SmallGroups.together(all);
         ModelQuery whole = prover.query("small-together")
+                .againstProof()
                 .amongCheckedGroups(least)
                 .integers(Integers.SMALL_WITH_COLLECTIONS)
                 .use(Use.UNSEEN);
@@ -83,11 +85,12 @@ public final class BoundedCheck {
 
     /** A sequent that the common counterexample refutes keeps it. The others are searched on their own. */
     private void overrule(SmallGroups small, SearchResult.Found common, int most) {
-        if (ProofSearch.isSeen(Terms.not(small.sequent().goal().formula()), common.structure())) {
+        if (ProofSearch.isSeen(Terms.not(small.sequent().goal().formula()), common.structure())
+                && MissingKeys.of(small.sequent(), common.structure()).isEmpty()) {
             small.found(common.structure().n(), common);
             return;
         }
-        ModelQuery alone = prover.query("small").with(new Sizes(small.next(), most));
+        ModelQuery alone = prover.query("small").againstProof().with(new Sizes(small.next(), most));
         prover.models().into(small, alone.briefRetry().use(Use.UNSEEN));
     }
 }

@@ -59,25 +59,34 @@ final class FiniteSolver {
     /** Whether only four integers are tried. */
     private final boolean isNarrow;
 
+    /** Whether a structure must have all keys that the sequent reads or writes in it. */
+    private final boolean needsAllKeys;
+
     FiniteSolver(Z3 z3) {
-        this(z3, false, 1, false);
+        this(z3, false, 1, false, false);
     }
 
-    private FiniteSolver(Z3 z3, boolean takesAny, int gateFactor, boolean isNarrow) {
+    private FiniteSolver(Z3 z3, boolean takesAny, int gateFactor, boolean isNarrow, boolean needsAllKeys) {
         this.z3 = z3;
         this.takesAny = takesAny;
         this.gateFactor = gateFactor;
         this.isNarrow = isNarrow;
+        this.needsAllKeys = needsAllKeys;
     }
 
     /** A solver whose structures may come from the first search of {@link #refuteLikelyValid}, which is much cheaper. */
     FiniteSolver takingAnyStructure() {
-        return new FiniteSolver(z3, true, 1, false);
+        return new FiniteSolver(z3, true, 1, false, needsAllKeys);
     }
 
     /** The same with more gates than a usual search has, since a proof does not count until its premises have a witness. */
     FiniteSolver forWitnesses() {
-        return new FiniteSolver(z3, true, 2 * QUICK, false);
+        return new FiniteSolver(z3, true, 2 * QUICK, false, needsAllKeys);
+    }
+
+    /** The same with {@link KeyCompletion}. */
+    FiniteSolver needingAllKeys() {
+        return new FiniteSolver(z3, takesAny, gateFactor, isNarrow, true);
     }
 
     /**
@@ -154,7 +163,7 @@ final class FiniteSolver {
      * that the step writes, so it only calls for a long search among the usual ones.
      */
     private SearchResult refuteCollections(Sequent sequent, int n, long units, long ifHard) {
-        FiniteSolver first = new FiniteSolver(z3, takesAny, gateFactor, n >= QUORUMS);
+        FiniteSolver first = new FiniteSolver(z3, takesAny, gateFactor, n >= QUORUMS, needsAllKeys && n < QUORUMS);
         SearchResult search = first.refuteLikelyValid(sequent, n, Math.max(1, 2 * units / GUESSING), ifHard / GUESSING);
         return first.isNarrow && search instanceof SearchResult.Found
                 ? refuteLikelyValid(sequent, n, units, ifHard).after(search.effort())
@@ -245,6 +254,18 @@ final class FiniteSolver {
     }
 
     private Searched search(Sequent sequent, int n, long units, boolean isQuick) {
+        Searched first = search(sequent, n, units, isQuick, Set.of());
+        if (!(needsAllKeys && first.result() instanceof SearchResult.Found found)) {
+            return first;
+        }
+        SearchResult result = KeyCompletion.of(
+                sequent,
+                found,
+                further -> search(sequent, n, units, isQuick, further).result());
+        return new Searched(result, result instanceof SearchResult.None);
+    }
+
+    private Searched search(Sequent sequent, int n, long units, boolean isQuick, Set<Long> further) {
         if (z3.isCancelled()) {
             return CANCELLED;
         }
@@ -260,7 +281,7 @@ final class FiniteSolver {
             return new Searched(new SearchResult.GaveUp(SearchDomains.TOO_MANY_KEYS, 0), true);
         }
         boolean isSymmetric = isQuick && !tried.hasRing();
-        Structure domains = tried.structure();
+        Structure domains = KeyCompletion.widened(tried.structure(), further);
         return z3.unlessCancelled(CANCELLED, context -> {
             Grounding grounding = new Grounding(context, domains, flattening.pinned(), tried, isSymmetric, z3);
             Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();

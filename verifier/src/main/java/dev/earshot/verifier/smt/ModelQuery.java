@@ -62,19 +62,22 @@ public final class ModelQuery {
     final Budget budget;
     final Integers integers;
     final Use use;
+    final boolean hasProof;
     private final Settings settings;
 
     ModelQuery(String name, Settings settings) {
-        this(name, settings, new Sizes(1, 1), uniform(settings.finite().perCheck()), Integers.ALL, Use.SHOWN);
+        this(name, settings, new Sizes(1, 1), uniform(settings.finite().perCheck()), Integers.ALL, Use.SHOWN, false);
     }
 
-    private ModelQuery(String name, Settings settings, Sizes sizes, Budget budget, Integers integers, Use use) {
+    private ModelQuery(
+            String name, Settings settings, Sizes sizes, Budget budget, Integers integers, Use use, boolean hasProof) {
         this.name = name;
         this.settings = settings;
         this.sizes = sizes;
         this.budget = budget;
         this.integers = integers;
         this.use = use;
+        this.hasProof = hasProof;
     }
 
     private static Budget uniform(long units) {
@@ -127,19 +130,24 @@ public final class ModelQuery {
     }
 
     public ModelQuery integers(Integers tried) {
-        return new ModelQuery(name, settings, sizes, budget, tried, use);
+        return new ModelQuery(name, settings, sizes, budget, tried, use, hasProof);
     }
 
     public ModelQuery use(Use wanted) {
-        return new ModelQuery(name, settings, sizes, budget, integers, wanted);
+        return new ModelQuery(name, settings, sizes, budget, integers, wanted, hasProof);
+    }
+
+    /** The sequent has a proof. Only a model with all integer keys that the sequent reads or writes may overrule that. */
+    public ModelQuery againstProof() {
+        return new ModelQuery(name, settings, sizes, budget, integers, use, true);
     }
 
     ModelQuery with(Sizes others) {
-        return new ModelQuery(name, settings, others, budget, integers, use);
+        return new ModelQuery(name, settings, others, budget, integers, use, hasProof);
     }
 
     private ModelQuery with(Budget other) {
-        return new ModelQuery(name, settings, sizes, other, integers, use);
+        return new ModelQuery(name, settings, sizes, other, integers, use, hasProof);
     }
 
     private long briefUnits() {

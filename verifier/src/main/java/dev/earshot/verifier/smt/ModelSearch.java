@@ -35,10 +35,11 @@ final class ModelSearch {
     }
 
     private SearchResult among(Sequent sequent, int n, long units, ModelQuery query) {
+        FiniteSolver usual = query.hasProof ? finite.needingAllKeys() : finite;
         FiniteSolver solver = switch (query.use) {
-            case SHOWN -> finite;
-            case UNSEEN -> finite.takingAnyStructure();
-            case WITNESS -> finite.forWitnesses();
+            case SHOWN -> usual;
+            case UNSEEN -> usual.takingAnyStructure();
+            case WITNESS -> usual.forWitnesses();
         };
         long retry = query.budget.retry();
         return switch (query.integers) {

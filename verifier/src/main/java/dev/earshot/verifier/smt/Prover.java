@@ -161,10 +161,24 @@ public final class Prover {
      * @return the result for each sequent
      */
     public List<SmallGroups> searched(List<Sequent> alike, int least) {
+        return searched(alike, least, query("small"));
+    }
+
+    /**
+     * As {@link #searched}, for sequents that have proofs.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<SmallGroups> searchedAgainstProofs(List<Sequent> alike, int least) {
+        return searched(alike, least, query("small").againstProof());
+    }
+
+    private List<SmallGroups> searched(List<Sequent> alike, int least, ModelQuery alone) {
         List<SmallGroups> all =
                 alike.stream().map(each -> new SmallGroups(each, least)).toList();
         for (int n = least; n <= largestChecked(settings, least); n++) {
-            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n);
+            search(all.stream().filter(each -> each.refuted().isEmpty()).toList(), n, alone);
         }
         return all;
     }
@@ -177,7 +191,7 @@ public final class Prover {
      * A search that is hard nearly always has nothing to find. So once one has used up its units, those that follow for
      * the same goals and n get only a brief look.
      */
-    private void search(List<SmallGroups> alike, int n) {
+    private void search(List<SmallGroups> alike, int n, ModelQuery alone) {
         long units = settings.finite().perCheck();
         List<SmallGroups> open = alike;
         while (open.size() > 1) {
@@ -191,25 +205,25 @@ public final class Prover {
                 return;
             }
             if (!(search instanceof SearchResult.Found found)) {
-                open.forEach(each -> searchAlone(each, n, FiniteSolver.isHard(search, units) ? brief() : units));
+                open.forEach(each -> searchAlone(each, alone, n, FiniteSolver.isHard(search, units) ? brief() : units));
                 return;
             }
             // each gets a counterexample of its own, whatever else is asked at the same time
             Map<Boolean, List<SmallGroups>> holds = open.stream()
                     .collect(Collectors.partitioningBy(
                             each -> ProofSearch.isSeen(each.sequent().goal().formula(), found.structure())));
-            holds.get(false).forEach(each -> searchAlone(each, n, units));
+            holds.get(false).forEach(each -> searchAlone(each, alone, n, units));
             open = holds.get(true);
         }
-        open.forEach(each -> searchAlone(each, n, units));
+        open.forEach(each -> searchAlone(each, alone, n, units));
     }
 
     private long brief() {
         return Math.max(1, settings.finite().perCheck() / BRIEF);
     }
 
-    private void searchAlone(SmallGroups small, int n, long units) {
-        models.into(small, query("small").among(n).units(units).retry(brief()));
+    private void searchAlone(SmallGroups small, ModelQuery alone, int n, long units) {
+        models.into(small, alone.among(n).units(units).retry(brief()));
     }
 
     /** Lets this run whenever the short attempts at a proof have failed, on the thread that goes on to the long ones. */

@@ -12,6 +12,7 @@ import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Runs;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.structure.MissingKeys;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.GoodRoundChain;
@@ -145,9 +146,11 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
                 int further,
                 Function<Schedule, Optional<Trace>> execution) {
             sizes(what, (n, rounds) -> {
-                Optional<SearchResult> search = sequents.apply(rounds).map(sequent -> prover.refute(sequent, n));
+                Optional<Sequent> asked = sequents.apply(rounds);
+                Optional<SearchResult> search = asked.map(sequent -> prover.refute(sequent, n));
                 if (search.orElse(null) instanceof SearchResult.Found model) {
-                    executed(model, rounds + further, execution).ifPresent(run -> found(query.claim(), run));
+                    executed(asked.orElseThrow(), model, rounds + further, execution)
+                            .ifPresent(run -> found(query.claim(), run));
                 }
                 return search.map(it -> effort(it, n, rounds)).orElse(0L);
             });
@@ -201,12 +204,12 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
         long effort = effort(search, n, rounds);
         if (search instanceof SearchResult.Found found && claims.size() == 1) {
             GuidedClaim claim = claims.get(0);
-            Optional<Trace> run = executed(found, rounds, schedule -> executed(claim, schedule));
+            Optional<Trace> run = executed(any.get(), found, rounds, schedule -> executed(claim, schedule));
             if (run.isEmpty() && system.rounds().stream().anyMatch(Counterexamples::chooses)) {
                 SearchResult again = prover.refute(runs.choosingAsCode(any.get(), rounds), n);
                 effort += effort(again, n, rounds);
                 if (again instanceof SearchResult.Found exact) {
-                    run = executed(exact, rounds, schedule -> executed(claim, schedule));
+                    run = executed(any.get(), exact, rounds, schedule -> executed(claim, schedule));
                 }
             }
             run.ifPresent(trace -> told.accept(claim.name(), trace));
@@ -236,7 +239,7 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
      * input or a parameter that cannot exist, such as an int beyond the largest.
      */
     private Optional<Trace> executed(
-            SearchResult.Found found, int rounds, Function<Schedule, Optional<Trace>> execution) {
+            Sequent sequent, SearchResult.Found found, int rounds, Function<Schedule, Optional<Trace>> execution) {
         Schedule schedule;
         try {
             schedule = runs.schedule(protocol.type(), found.structure(), rounds);
@@ -246,7 +249,11 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements RunSea
         try {
             return defined(() -> isAllowed(schedule) ? execution.apply(schedule) : Optional.empty());
         } catch (NotReproduced e) {
-            unscheduled.putIfAbsent(e.claim, runs.unscheduled(found.structure()).orElseThrow(() -> e));
+            Optional<String> why = runs.unscheduled(found.structure());
+            if (why.isEmpty() && MissingKeys.of(sequent, found.structure()).isEmpty()) {
+                throw e;
+            }
+            why.ifPresent(it -> unscheduled.putIfAbsent(e.claim, it));
             return Optional.empty();
         }
     }

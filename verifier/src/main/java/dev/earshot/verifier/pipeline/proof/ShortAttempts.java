@@ -307,6 +307,7 @@ final class ShortAttempts {
     /** Inference has searched small groups itself, so a form that it has proved gets a part of the budget. */
     private ModelQuery afterInference(int least) {
         return prover.query("small-again")
+                .againstProof()
                 .amongCheckedGroups(least)
                 .fraction(4)
                 .briefRetry()
@@ -317,6 +318,6 @@ final class ShortAttempts {
         List<Sequent> sequents =
                 together(premises).stream().map(ObligationForm::sequent).toList();
         int least = session.groups().least();
-        return isQuick ? prover.searched(sequents, least) : new BoundedCheck(prover, least).of(sequents);
+        return isQuick ? prover.searchedAgainstProofs(sequents, least) : new BoundedCheck(prover, least).of(sequents);
     }
 }
