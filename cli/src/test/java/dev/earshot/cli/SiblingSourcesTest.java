@@ -96,7 +96,10 @@ class SiblingSourcesTest {
                         + "|abstract class Mid extends Base<Still> {}|class More extends Mid {}",
                 "abstract class Base<P>" + GENERIC + " class More extends Base<Still> {}",
                 "class Kit { abstract static class Base<P>" + GENERIC + " }"
-                        + "|abstract class Mid<P, V> extends Kit.Base<V> {}|class More extends Mid<Integer, Still> {}"
+                        + "|abstract class Mid<P, V> extends Kit.Base<V> {}|class More extends Mid<Integer, Still> {}",
+                "class Kit { static class Base<P> {} }|class BigKit { abstract static class Base<P>" + GENERIC + " }"
+                        + "|class More extends BigKit.Base<Still> {}",
+                "abstract class Stay<P>" + GENERIC + "|class More extends Stay<Still> {}"
             })
     void so_are_those_of_any_hierarchy_that_resolves_to_a_specification_of_the_class(String declarations)
             throws IOException {
@@ -107,6 +110,23 @@ class SiblingSourcesTest {
         }
 
         assertRefused(UNUSED, "Still.java");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "import kit.Base; class More extends Base<Still> {}",
+                "import kit.*; class More extends Base<Still> {}",
+                "class More extends kit.Base<Still> {}"
+            })
+    void so_are_those_that_a_class_inherits_from_another_package(String more) throws IOException {
+        write("own/Still.java", text("Still", "1"));
+        write("kit/Base.java", "package kit; public abstract class Base<P> extends Root<P> {}");
+        write("kit/Root.java", "package kit; import dev.earshot.specs.*; abstract class Root<P>" + GENERIC);
+        write("own/More.java", "package own; " + more);
+
+        assertRefused(UNUSED, "own/Still.java");
     }
 
     @Tag("medium")

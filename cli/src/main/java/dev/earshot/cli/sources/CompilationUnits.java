@@ -48,7 +48,7 @@ final class CompilationUnits {
                     }
                 }
             }
-            subjects.forEach((subject, home) -> new SpecificationHeirs(home, subject, files, this::outline)
+            subjects.forEach((subject, home) -> new SpecificationHeirs(home, subject, files, sources, this::outline)
                     .files()
                     .forEach(heir -> units.putIfAbsent(heir.path(), heir)));
         }

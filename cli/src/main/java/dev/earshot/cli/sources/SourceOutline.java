@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class SourceOutline {
     private final Set<String> declared = new HashSet<>();
     private final Set<String> concrete = new HashSet<>();
     private final Set<String> extended = new HashSet<>();
+    private final Set<String> packages = new TreeSet<>();
     private final List<Tree> specified = new ArrayList<>();
     private final List<ClassHeader> headers = new ArrayList<>();
     private final List<TypeParameterTree> variables = new ArrayList<>();
@@ -33,6 +35,7 @@ final class SourceOutline {
     SourceOutline(Iterable<? extends CompilationUnitTree> trees, boolean hasErrors) {
         this.hasErrors = hasErrors;
         for (CompilationUnitTree tree : trees) {
+            tree.getImports().forEach(each -> addQualifiers(each.getQualifiedIdentifier()));
             for (Tree declaration : tree.getTypeDecls()) {
                 if (declaration instanceof ClassTree type) {
                     topLevel.add(type.getSimpleName().toString());
@@ -40,6 +43,18 @@ final class SourceOutline {
             }
         }
         new Collector().scan(trees, null);
+    }
+
+    private void addQualifiers(Tree name) {
+        if (erased(name) instanceof MemberSelectTree qualified) {
+            packages.add(qualified.getExpression().toString());
+            addQualifiers(qualified.getExpression());
+        }
+    }
+
+    /** The qualifiers of its imports and supertypes. The syntax does not tell which of them are packages. */
+    Set<String> packages() {
+        return packages;
     }
 
     /** Whether the outline may be incomplete. */
@@ -145,7 +160,9 @@ final class SourceOutline {
             if (!name.isEmpty()) {
                 headers.add(header(type, outermost));
             }
+            type.getImplementsClause().forEach(SourceOutline.this::addQualifiers);
             if (type.getExtendsClause() != null) {
+                addQualifiers(type.getExtendsClause());
                 extended.add(simpleName(type.getExtendsClause()));
                 if (!type.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
                     concrete.add(name);

@@ -3,6 +3,7 @@ package dev.earshot.cli.sources;
 import dev.earshot.cli.sources.ClassHeader.TypeName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -26,6 +26,7 @@ final class SpecificationHeirs {
     private final SourceFile home;
     private final String subject;
     private final List<SourceFile> files;
+    private final SourcePath sources;
     private final Function<SourceFile, SourceOutline> outlines;
     private final Map<String, List<Declared>> declarations = new HashMap<>();
 
@@ -34,10 +35,15 @@ final class SpecificationHeirs {
      * @param files those of the package
      */
     SpecificationHeirs(
-            SourceFile home, String subject, List<SourceFile> files, Function<SourceFile, SourceOutline> outlines) {
+            SourceFile home,
+            String subject,
+            List<SourceFile> files,
+            SourcePath sources,
+            Function<SourceFile, SourceOutline> outlines) {
         this.home = home;
         this.subject = subject;
         this.files = files;
+        this.sources = sources;
         this.outlines = outlines;
     }
 
@@ -96,9 +102,8 @@ final class SpecificationHeirs {
             }
             if (parent.name().equals("Specification")
                     ? passed.contains(true)
-                    : declaration(parent, type.file())
-                            .filter(it -> specifies(it, passed, way))
-                            .isPresent()) {
+                    : candidates(parent, type.file(), passed.contains(true))
+                            .anyMatch(it -> specifies(it, passed, way))) {
                 return true;
             }
         }
@@ -116,23 +121,30 @@ final class SpecificationHeirs {
                                                 || own.outermost().equals(subject))));
     }
 
-    /** The class that a file means by the name: its own, or else one whose top-level class it mentions. */
-    private Optional<Declared> declaration(TypeName type, SourceFile user) {
-        boolean mayBeOwn = type.qualifier().isEmpty() || outlines.apply(user).declares(type.qualifier());
-        return classesOf(user)
-                .filter(it -> mayBeOwn && it.header().name().equals(type.name()))
-                .findFirst()
-                .or(() -> declarations.computeIfAbsent(type.name(), this::declarationsOf).stream()
-                        .filter(it -> user.unescapedText().contains(it.header().outermost()))
-                        .filter(it -> !it.file().equals(user)
-                                || it.header().outermost().equals(type.name()))
-                        .findFirst());
+    /**
+     * The classes that a file may mean by the name: its own, and those whose top-level class it mentions. Telling them apart
+     * takes a compiler, and a wrong guess only has one more file compiled.
+     *
+     * @param mayBeForeign whether the packages that the file names are searched too
+     */
+    private Stream<Declared> candidates(TypeName type, SourceFile user, boolean mayBeForeign) {
+        Stream<Declared> foreign = outlines.apply(user).packages().stream()
+                .filter(name -> mayBeForeign)
+                .flatMap(name -> declarationsOf(type.name(), sources.inPackage(name)).stream());
+        List<Declared> near = user.packageName().equals(home.packageName())
+                ? declarations.computeIfAbsent(type.name(), name -> declarationsOf(name, files))
+                : declarationsOf(type.name(), sources.inPackage(user.packageName()));
+        return Stream.concat(
+                        classesOf(user).filter(it -> it.header().name().equals(type.name())),
+                        Stream.concat(near.stream(), foreign))
+                .filter(it -> user.unescapedText().contains(it.header().outermost()))
+                .distinct();
     }
 
     /** Among copies, javac takes the one that is named like its file. */
-    private List<Declared> declarationsOf(String name) {
+    private List<Declared> declarationsOf(String name, Collection<SourceFile> among) {
         Pattern declaration = Pattern.compile("(?:class|interface)\\s+" + Pattern.quote(name));
-        return files.stream()
+        return among.stream()
                 .filter(file -> file.simpleName().equals(name)
                         || declaration.matcher(file.unescapedText()).find())
                 .flatMap(this::classesOf)
