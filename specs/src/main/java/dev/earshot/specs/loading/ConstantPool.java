@@ -1,8 +1,10 @@
 package dev.earshot.specs.loading;
 
+import dev.earshot.specs.loading.MethodUses.Use;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -22,18 +24,25 @@ public final class ConstantPool {
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
+    private static final int METHOD_HANDLE = 15;
     private static final int UTF8 = 1;
     private static final byte LDC = 0x12;
     private static final byte LDC_W = 0x13;
     private static final byte INVOKESTATIC = (byte) 0xb8;
     private static final byte GETSTATIC = (byte) 0xb2;
     private static final byte GETFIELD = (byte) 0xb4;
+    private static final byte PUTSTATIC = (byte) 0xb3;
+    private static final byte PUTFIELD = (byte) 0xb5;
+    private static final byte INVOKEDYNAMIC = (byte) 0xba;
 
     private final String[] texts;
     private final int[] classes;
     private final int[] strings;
     private final Set<Integer> used = new HashSet<>();
     private final List<Reference> references = new ArrayList<>();
+    /** The indices of the references that method handles have, as for a lambda or {@code More::new}. */
+    private final Set<Integer> handled = new HashSet<>();
+
     private final int[] memberNames;
     private final String own;
     private final String superclass;
@@ -67,6 +76,9 @@ public final class ConstantPool {
             } else if (tag == NAME_AND_TYPE) {
                 memberNames[i] = in.readUnsignedShort();
                 in.skipBytes(2);
+            } else if (tag == METHOD_HANDLE) {
+                in.skipBytes(1);
+                handled.add(in.readUnsignedShort());
             } else {
                 in.skipBytes(size(tag));
                 // a long or a double takes two places
@@ -143,6 +155,55 @@ public final class ConstantPool {
                 in.skipBytes(in.readInt());
             }
         }
+    }
+
+    /** The methods (4.6); none if their table is cut short, since no such class can be loaded. */
+    List<MethodUses> methods() {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        List<MethodUses> methods = new ArrayList<>();
+        try {
+            skipMembers(in);
+            for (int left = in.readUnsignedShort(); left > 0; left--) {
+                boolean isStatic = Modifier.isStatic(in.readUnsignedShort());
+                String name = texts[in.readUnsignedShort()];
+                in.skipBytes(2);
+                int start = members.length - in.available();
+                boolean isAnnotated = false;
+                for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+                    isAnnotated |= "RuntimeVisibleAnnotations".equals(texts[in.readUnsignedShort()]);
+                    in.skipBytes(in.readInt());
+                }
+                methods.add(new MethodUses(name, isStatic, isAnnotated, uses(start, members.length - in.available())));
+            }
+        } catch (IOException e) {
+            return List.of();
+        }
+        return methods;
+    }
+
+    /** Looks for the bytes of instructions without decoding the code, so it misses no use. A dynamic call may use any handle. */
+    private Set<Use> uses(int start, int stop) {
+        Set<Use> uses = new LinkedHashSet<>();
+        for (int at = start; at + 2 < stop; at++) {
+            byte opcode = members[at];
+            int index = opcode == LDC ? Byte.toUnsignedInt(members[at + 1]) : indexAt(at + 1);
+            if ((opcode == LDC || opcode == LDC_W) && index < classes.length && classes[index] > 0) {
+                uses.add(new Use(Use.Kind.LITERAL, texts[classes[index]].replace('/', '.'), ""));
+            } else if (opcode >= GETSTATIC && opcode <= INVOKEDYNAMIC) {
+                references.stream()
+                        .filter(it -> opcode == INVOKEDYNAMIC ? handled.contains(it.index()) : it.index() == index)
+                        .forEach(it -> uses.add(use(it, opcode)));
+            }
+        }
+        return uses;
+    }
+
+    private Use use(Reference reference, byte opcode) {
+        Use.Kind access = opcode == PUTSTATIC || opcode == PUTFIELD ? Use.Kind.WRITE : Use.Kind.READ;
+        return new Use(
+                reference.isField() ? access : Use.Kind.CALL,
+                ownerOf(reference),
+                texts[memberNames[reference.nameAndType()]]);
     }
 
     /** The superclass; empty for {@code Object}. */
@@ -279,7 +340,6 @@ public final class ConstantPool {
         return switch (tag) {
             case 5, 6 -> 8;
             case 3, 4, 17, 18 -> 4;
-            case 15 -> 3;
             default -> 2;
         };
     }

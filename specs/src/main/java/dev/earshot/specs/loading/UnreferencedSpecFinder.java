@@ -119,7 +119,8 @@ public final class UnreferencedSpecFinder {
     private void examineHeir(String name) {
         try {
             Class<?> type = Class.forName(name, false, process.getClassLoader());
-            if (!Modifier.isAbstract(type.getModifiers())
+            // an enum whose constants have bodies may be abstract
+            if ((type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
                     && !type.isAnonymousClass()
                     && Specification.class.isAssignableFrom(type)
                     && subjects.contains(SpecifiedType.of(type))
@@ -177,13 +178,14 @@ public final class UnreferencedSpecFinder {
                 || (outer != null && hasOwner(outer));
     }
 
-    /** A class that makes its own instance counts if another class uses it. */
+    /** A class that makes its own instance counts if other code can get or run that instance. */
     private boolean isCalled(Class<?> type) {
         String name = type.getName();
         return pools.values().stream().anyMatch(pool -> UnusedSpecifications.calls(pool, type))
                 && pools.entrySet().stream()
                         .anyMatch(it -> !it.getKey().equals(name)
-                                && it.getValue().owners().anyMatch(name::equals));
+                                && it.getValue().owners().anyMatch(name::equals))
+                && InstanceReach.isReached(type, pools);
     }
 
     private void read(Path place, Class<?> subject) {
