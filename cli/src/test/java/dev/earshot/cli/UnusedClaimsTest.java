@@ -78,4 +78,38 @@ class UnusedClaimsTest {
     void one_whose_instance_other_code_can_get_or_run_is_used(String example) throws IOException {
         assertExit(0, withClass(example));
     }
+
+    private Ran withMember(String example) throws IOException {
+        String[] parts = example.split("\\|", -1);
+        return sampled(
+                parts[0],
+                parts[1],
+                "interface Part extends Specification<Still> {} abstract class Base<V, P extends RoundProcess<?, ?>>"
+                        + " implements Specification<P> { public void specify(Spec<P> s) {} }"
+                        + " abstract class Other extends RoundProcess<Boolean, Boolean> {}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static final Part more = s -> {};|",
+                "static final Base<String, Still> more = new Base<>() {};|",
+                "static class Kit { static Part more() { return s -> {}; } }|"
+            })
+    void a_member_of_a_subtype_of_specification_must_be_used(String example) throws IOException {
+        assertUnused(".more", withMember(example));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static final Part more = s -> {};|more.specify(spec);",
+                "static final Base<Still, Other> more = new Base<>() {};|",
+                "static final Claims CLAIMS = new Claims();|",
+                "static class Kit { enum More implements Specification<Still> { A, B;" + SPECIFY + "} }"
+                        + "|for (Kit.More each : Kit.More.values()) each.specify(spec);"
+            })
+    void such_a_member_is_accepted_if_it_hides_no_claims(String example) throws IOException {
+        assertExit(0, withMember(example));
+    }
 }

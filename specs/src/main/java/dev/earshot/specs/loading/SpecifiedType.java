@@ -15,7 +15,7 @@ final class SpecifiedType {
     private SpecifiedType() {}
 
     /** The erasure of {@code P}: its bound if it stays a variable, and {@code Object} if the class is no specification. */
-    static Class<?> of(Class<?> type) {
+    static Class<?> of(Type type) {
         return of(type, Map.of());
     }
 

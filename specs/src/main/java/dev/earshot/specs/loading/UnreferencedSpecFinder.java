@@ -72,6 +72,7 @@ public final class UnreferencedSpecFinder {
         SpecificationLookup.all(process).forEach(type -> pools.putAll(UnusedSpecifications.reachedFrom(type)));
         candidates.forEach(this::examine);
         pools.keySet().forEach(this::examineHeir);
+        pools.keySet().forEach(this::examineMembers);
         return found.stream().distinct().sorted().toList();
     }
 
@@ -98,10 +99,19 @@ public final class UnreferencedSpecFinder {
             if (!hasOwner(type) && UnusedSpecifications.specifies(type, process) && !isCalled(type)) {
                 found.add(name);
             }
+        } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
+            // left over from an earlier compilation
+        }
+    }
+
+    /** The type of a member may be a subtype of {@code Specification}, so its class file need not name that. */
+    private void examineMembers(String name) {
+        try {
+            Class<?> type = Class.forName(name, false, process.getClassLoader());
             if (subjects.stream().anyMatch(subject -> isPartOf(type, subject))) {
                 Stream.of(type.getDeclaredFields())
-                        .filter(field -> field.getType() == Specification.class
-                                && UnusedSpecifications.isAbout(field.getGenericType(), process))
+                        .filter(field -> mayHideClaims(field, field.getType())
+                                && SpecifiedType.of(field.getGenericType()).isAssignableFrom(process))
                         .forEach(this::addIfUnused);
             }
             // a method that is inherited only offers its claims
@@ -142,12 +152,30 @@ public final class UnreferencedSpecFinder {
     private boolean hasClaims(Method method) {
         return Stream.concat(
                         Stream.of(method.getGenericReturnType())
-                                .filter(type -> method.getReturnType() == Specification.class),
+                                .filter(type -> mayHideClaims(method, method.getReturnType()))
+                                .map(SpecifiedType::of),
                         Stream.of(method.getParameters())
                                 .filter(it -> it.getType() == Spec.class)
-                                .map(Parameter::getParameterizedType))
-                .map(UnusedSpecifications::subjectOf)
+                                .map(Parameter::getParameterizedType)
+                                .map(UnusedSpecifications::subjectOf))
                 .anyMatch(subjects::contains);
+    }
+
+    /**
+     * Whether a member of this type is a specification in its own right. A class's own instances, such as the constants of an
+     * enum, are judged with that class. One more instance of a class that is used adds no claims, unless it has other arguments.
+     */
+    private boolean mayHideClaims(Member member, Class<?> type) {
+        if (member.isSynthetic()
+                || !Specification.class.isAssignableFrom(type)
+                || RoundProcess.class.isAssignableFrom(type)
+                || isPartOf(member.getDeclaringClass(), type)) {
+            return false;
+        }
+        boolean isUsed = SpecificationLookup.all(process).contains(type)
+                || pools.values().stream().anyMatch(pool -> pool.refersTo(type, UnusedSpecifications.SPECIFY));
+        boolean hasArguments = Stream.of(type.getDeclaredConstructors()).anyMatch(it -> it.getParameterCount() > 0);
+        return !isUsed || (!type.isEnum() && (Modifier.isAbstract(type.getModifiers()) || hasArguments));
     }
 
     /** Whether it is for the compiler, Earshot or a subclass to call. */
