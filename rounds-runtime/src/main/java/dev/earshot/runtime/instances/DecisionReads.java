@@ -7,9 +7,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Reads the result of an instance without taking part in it. A member that has none asks its peers, if results are
- * told. Silence is no answer: a read finds no decision only if all members have said that they have none, or so many
- * have not started the instance that the others cannot have decided it.
+ * Reads the result of an instance without taking part in it. A member that has none asks its peers. Silence
+ * is no answer: a read finds no decision only if all members have said that they have none, or so many have not started
+ * the instance that the others cannot have decided it. Where results are not told, a peer's result counts as gone.
  */
 public final class DecisionReads {
     private final int n;
@@ -46,7 +46,7 @@ public final class DecisionReads {
      */
     public void read(InstanceId name, long now, Consumer<InstanceState> reader) {
         InstanceState own = lookups.stateOf(name);
-        if (own.kind() == Kind.DECIDED || !tells) {
+        if (own.kind() == Kind.DECIDED || (own.kind() == Kind.GONE && !tells)) {
             reader.accept(own);
         } else {
             lookups.ask(name, now, found -> suffice(name, found), found -> reader.accept(conclude(name, found)));
@@ -60,7 +60,10 @@ public final class DecisionReads {
         }
         for (var answer : found.byPeer().entrySet()) {
             Object result = answer.getValue().result();
-            if (result != null) {
+            if (result != null && !tells) {
+                // the peer runs under other rules
+                return InstanceState.of(Kind.GONE);
+            } else if (result != null) {
                 if (histories.of(name.group()).wants(name.instance())) {
                     port.learn(answer.getKey(), name, result);
                 }
@@ -77,7 +80,8 @@ public final class DecisionReads {
     private boolean suffice(InstanceId name, Findings found) {
         Kind own = lookups.stateOf(name).kind();
         if (own == Kind.GONE || found.count(Kind.GONE) > 0) {
-            return lookups.owingAnswers(found).isEmpty();
+            // a further answer matters only if it may bring a result
+            return !tells || lookups.owingAnswers(found).isEmpty();
         }
         int unused = found.count(Kind.UNUSED) + (own == Kind.UNUSED ? 1 : 0);
         return found.byPeer().size() == n - 1 || (2 * unused > n && needsMajority.getAsBoolean());

@@ -2,6 +2,7 @@ package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
 import dev.earshot.runtime.wire.Reply;
@@ -102,16 +103,54 @@ class ReadTest {
         assertThat(early).containsExactly(InstanceState.decided(7));
     }
 
-    @Test
-    void where_results_are_not_told_a_member_reads_only_its_own() {
+    private void startWithoutTelling() {
         group.blueprint = new GroupDefinition<>(
                 "test", 3, 1, Protocol.of(() -> new ToyCounting(ToyCounting.Place.NOWHERE)), Integer.class, false);
         group.start(0, 1, 2);
+    }
+
+    @Test
+    void where_results_are_not_told_a_read_fails_if_only_a_peer_has_one() {
+        startWithoutTelling();
         group.propose(0, 0, 1, 7);
         group.run(3000);
 
         assertThat(read(0, 0, 1, 0)).extracting(InstanceState::kind).containsExactly(Kind.DECIDED);
-        assertThat(read(1, 0, 1, 0)).containsExactly(InstanceState.of(Kind.UNUSED));
+        assertThat(read(1, 0, 1, 5)).containsExactly(InstanceState.of(Kind.GONE));
+        assertThat(read(1, 0, 2, 5)).containsExactly(InstanceState.of(Kind.UNUSED));
+    }
+
+    @Test
+    void where_results_are_not_told_a_silent_peer_is_awaited_unless_another_has_one() {
+        startWithoutTelling();
+        group.propose(0, 0, 1, 7);
+        group.crash(2);
+        group.run(3000);
+
+        assertThat(read(1, 0, 1, 5)).containsExactly(InstanceState.of(Kind.GONE));
+        assertThat(read(1, 0, 2, 2600)).containsExactly(InstanceState.of(Kind.UNANSWERED));
+    }
+
+    @Test
+    void where_results_are_not_told_a_proposal_in_a_barred_instance_waits_for_no_peer() {
+        startWithoutTelling();
+        group.decide(1, 7);
+        group.loseJournal(2);
+        group.start(2);
+        group.run(1000);
+        group.lost = mail -> true;
+
+        assertThat(group.propose(2, 0, 1, 8)).extracting(Reply::kind).containsExactly(Reply.Kind.ABSENT);
+    }
+
+    @Test
+    void a_member_whose_rules_forbid_telling_takes_no_result_from_peers_that_tell() {
+        decideWithoutP2();
+        group.policy = RuleSet.PLAIN.over(group.policy);
+        group.start(2);
+
+        assertThat(read(2, 0, 1, 5)).containsExactly(InstanceState.of(Kind.GONE));
+        assertThat(group.get(2).results()).isEmpty();
     }
 
     private void decideWithoutP2() {

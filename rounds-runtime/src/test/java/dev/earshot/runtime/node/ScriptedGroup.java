@@ -47,6 +47,7 @@ final class ScriptedGroup {
     ObjIntConsumer<Reply> outcomes = (reply, p) -> {};
     Runnable afterSync = () -> {};
     GroupDefinition<?> blueprint = BLUEPRINT;
+    RoundPolicy policy = RoundPolicy.timeout(Duration.ofMillis(100));
     int mostInstances = 8;
     int results = 64;
     boolean sharesInputs;
@@ -85,7 +86,7 @@ final class ScriptedGroup {
             NodeSettings settings = new NodeSettings(
                     p,
                     false,
-                    RoundPolicy.timeout(Duration.ofMillis(100)),
+                    policy,
                     mostInstances,
                     results,
                     1 << 20,

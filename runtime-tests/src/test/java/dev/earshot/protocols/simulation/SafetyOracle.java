@@ -109,8 +109,7 @@ final class SafetyOracle {
     /** A read begins. Returns the check of its answer, whose result need not be in the reader's journal. */
     Consumer<InstanceState> reading(int member, Name name) {
         History before = histories.get(name);
-        boolean asksPeers = world.deployment.trust() == Deployment.Trust.ONE_WORD;
-        boolean wasReported = before != null && (asksPeers ? before.value != null : before.hasTold(member));
+        boolean wasReported = before != null && before.value != null;
         Runnable calledLost = asking(member, name);
         return state -> {
             if (state.result() != null) {
