@@ -30,6 +30,7 @@ import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.Synchroniser;
@@ -339,8 +340,8 @@ class ExamplesTest {
             String decided = member.propose(1, "a").toCompletableFuture().join();
             System.out.println(decided);
         }
-        try (Member<String, String> member =
-                Member.of(LastVoting<String>::new).values(String.class).join(group, "p0")) {
+        var builder = Member.of(LastVoting<String>::new).values(String.class).readQuorum(ReadQuorum.MAJORITY);
+        try (Member<String, String> member = builder.join(group, "p0")) {
             assertThat(member.propose(1, "b").toCompletableFuture().join()).isEqualTo("a");
             List<String> inputs = List.of("c");
             Client.Settings settings =

@@ -5,6 +5,7 @@ import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Reads the result of an instance without taking part in it. A member that has none asks its peers. Silence
@@ -15,6 +16,7 @@ public final class DecisionReads {
     private final int n;
     private final boolean tells;
     private final BooleanSupplier needsMajority;
+    private final LongConsumer settledByMajority;
     private final InstanceLookups lookups;
     private final GroupHistories histories;
     private final PeerPort port;
@@ -22,16 +24,19 @@ public final class DecisionReads {
     /**
      * @param tells whether the result of one process stands for all
      * @param needsMajority false if fewer than half of the members may decide an instance
+     * @param settledByMajority gets each instance that reads as empty without the answers of all members
      */
     public DecisionReads(
             int n,
             boolean tells,
             BooleanSupplier needsMajority,
+            LongConsumer settledByMajority,
             InstanceLookups lookups,
             GroupHistories histories,
             PeerPort port) {
         this.n = n;
         this.needsMajority = needsMajority;
+        this.settledByMajority = settledByMajority;
         this.tells = tells;
         this.lookups = lookups;
         this.histories = histories;
@@ -73,17 +78,31 @@ public final class DecisionReads {
         if (!suffice(name, found)) {
             return InstanceState.of(Kind.UNANSWERED);
         }
-        return found.count(Kind.GONE) > 0 ? InstanceState.of(Kind.GONE) : own;
+        if (isGone(own.kind(), found)) {
+            return InstanceState.of(Kind.GONE);
+        }
+        if (!haveAllAnswered(found)) {
+            settledByMajority.accept(name.instance());
+        }
+        return own;
     }
 
     /** Whether findings without a result settle the read. */
     private boolean suffice(InstanceId name, Findings found) {
         Kind own = lookups.stateOf(name).kind();
-        if (own == Kind.GONE || found.count(Kind.GONE) > 0) {
+        if (isGone(own, found)) {
             // a further answer matters only if it may bring a result
             return !tells || lookups.owingAnswers(found).isEmpty();
         }
         int unused = found.count(Kind.UNUSED) + (own == Kind.UNUSED ? 1 : 0);
-        return found.byPeer().size() == n - 1 || (2 * unused > n && needsMajority.getAsBoolean());
+        return haveAllAnswered(found) || (2 * unused > n && needsMajority.getAsBoolean());
+    }
+
+    private static boolean isGone(Kind own, Findings found) {
+        return own == Kind.GONE || found.count(Kind.GONE) > 0;
+    }
+
+    private boolean haveAllAnswered(Findings found) {
+        return found.byPeer().size() == n - 1;
     }
 }

@@ -25,6 +25,10 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
     final Protocol<P> protocol;
     final Wire wire;
     final int version;
+
+    /** Null if the program states none. */
+    final @Nullable ReadQuorum readQuorum;
+
     private final Class<?> values;
     private @Nullable JournalCodecs codecs;
     private @Nullable Boolean minorityMayDecide;
@@ -49,20 +53,27 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         this.wire = new Wire(identity, n, groups, protocol, values, delays);
         this.values = values;
         this.version = Wire.LATEST;
+        this.readQuorum = null;
     }
 
-    private GroupDefinition(GroupDefinition<P> other, int version) {
+    private GroupDefinition(GroupDefinition<P> other, int version, @Nullable ReadQuorum readQuorum) {
         this.n = other.n;
         this.groups = other.groups;
         this.protocol = other.protocol;
         this.wire = other.wire;
         this.values = other.values;
         this.version = version;
+        this.readQuorum = readQuorum;
     }
 
     /** A copy for members that speak no version of the wire above this one, as those of an earlier release. */
     public GroupDefinition<P> speaking(int highest) {
-        return new GroupDefinition<>(this, highest);
+        return new GroupDefinition<>(this, highest, readQuorum);
+    }
+
+    /** A copy for members with this setting; with null, they guess. */
+    public GroupDefinition<P> withReadQuorum(@Nullable ReadQuorum quorum) {
+        return new GroupDefinition<>(this, version, quorum);
     }
 
     /** Made on demand, since a member without a journal may have states that cannot be stored. */
@@ -73,7 +84,7 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         return codecs;
     }
 
-    /** Found out on demand, since only a read beside a silent peer needs it. */
+    /** Found out on demand, since only a read beside a silent peer needs it, and only without a read quorum. */
     boolean minorityMayDecide() {
         if (minorityMayDecide == null) {
             minorityMayDecide = MinorityRuns.mayDecide(protocol, n);

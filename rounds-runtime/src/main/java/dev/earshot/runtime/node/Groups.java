@@ -136,8 +136,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             histories.learnMissed();
         }
         this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
-        this.reads = new DecisionReads(
-                context.n(), tells, () -> needsMajority && !blueprint.minorityMayDecide(), lookups, histories, this);
+        var majority = new MajorityReads(blueprint, needsMajority, notices::warn);
+        this.reads =
+                new DecisionReads(context.n(), tells, majority::areAllowed, majority::settled, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();

@@ -59,13 +59,14 @@ public final class Member<I, O> implements AutoCloseable {
     }
 
     /**
-     * Reads the result of an instance without proposing. If this member has none and results are told, it asks the
-     * others, for at most two seconds.
+     * Reads the result of an instance without proposing. If this member has none, it asks the others, for at most two
+     * seconds.
      *
-     * @return the result, or empty if enough members have answered to show that none had one. It fails with a
+     * @return the result, or empty if the {@link ReadQuorum} has none. Under the condition that is stated there, no
+     *     member had then reported a result when the read began. It fails with a
      *     {@link java.util.concurrent.RejectedExecutionException} if too few have answered, or under overload: try again
-     *     then. It fails with a {@link NoResultException} if there may be a result that is no longer known, and when the
-     *     member stops as a proposal does.
+     *     then. It fails with a {@link NoResultException} if there may be a result that is no longer known, or that a
+     *     peer may not tell. When the member stops, it fails as a proposal does.
      * @throws IllegalArgumentException if the number is below 1
      * @since 0.7.0
      */

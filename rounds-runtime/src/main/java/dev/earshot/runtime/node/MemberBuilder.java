@@ -24,6 +24,7 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     Class<?> values = Integer.class;
     RoundPolicy policy;
     LongFunction<? extends I> joining;
+    ReadQuorum readQuorum;
     Consumer<String> notices = MemberLog::info;
     Carrier carrier;
     Disk disk;
@@ -51,6 +52,17 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     /** Gives the input for an instance that others began. By default the member waits for a proposal. */
     public MemberBuilder<I, O, P> joining(LongFunction<? extends I> inputs) {
         joining = Objects.requireNonNull(inputs, "joining");
+        return this;
+    }
+
+    /**
+     * Sets who must have answered before a {@linkplain Member#read(long) read} is empty. By default the member guesses, as
+     * {@link ReadQuorum} describes.
+     *
+     * @since 0.9.0
+     */
+    public MemberBuilder<I, O, P> readQuorum(ReadQuorum quorum) {
+        readQuorum = Objects.requireNonNull(quorum, "readQuorum");
         return this;
     }
 

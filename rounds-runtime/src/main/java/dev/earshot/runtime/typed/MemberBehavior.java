@@ -16,6 +16,7 @@ import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NoResultException;
 import dev.earshot.runtime.node.Probe;
+import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
@@ -74,8 +75,8 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Reads the decision of an instance without proposing. If the member has none and results are told, it asks the
-     * others, for at most two seconds.
+     * Reads the decision of an instance without proposing. If the member has none, it asks the others, for at most two
+     * seconds.
      *
      * @since 0.7.0
      */
@@ -86,10 +87,11 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         /**
          * Reads this instance.
          *
-         * @param replyTo gets the decision, or empty if enough members have answered to show that none had one. The
-         *     error is a {@link RejectedExecutionException} if too few have answered: try again then. It is a
-         *     {@link NoResultException} if there may be a decision that is no longer known; otherwise as for
-         *     {@link Propose}.
+         * @param replyTo gets the decision, or empty if the {@link ReadQuorum} has none. Under the condition that is
+         *     stated there, no member had then reported a decision when the read began. The error is a
+         *     {@link RejectedExecutionException} if too few have answered: try again then. It is a
+         *     {@link NoResultException} if there may be a decision that is no longer known, or that a peer may not tell;
+         *     otherwise as for {@link Propose}.
          */
         public Read(long instance, ActorRef<StatusReply<Optional<Decision<O>>>> replyTo) {
             this.instance = instance;
@@ -110,6 +112,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     private @Nullable RoundPolicy policy;
     private @Nullable LongFunction<? extends I> joining;
     private boolean sharesProposals;
+    private @Nullable ReadQuorum readQuorum;
     private @Nullable Supplier<? extends Disk> disk;
     private @Nullable Probe<P> probe;
 
@@ -157,6 +160,17 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         return this;
     }
 
+    /**
+     * Sets who must have answered before a {@linkplain Read read} is empty. By default the member guesses, as
+     * {@link ReadQuorum} describes.
+     *
+     * @since 0.9.0
+     */
+    public MemberBehavior<I, O, P> readQuorum(ReadQuorum quorum) {
+        readQuorum = Objects.requireNonNull(quorum, "readQuorum");
+        return this;
+    }
+
     /** Overrides {@code earshot.member.journal}. Each start of the actor takes a disk, and closes it at its end. */
     public MemberBehavior<I, O, P> disk(Supplier<? extends Disk> journal) {
         disk = Objects.requireNonNull(journal, "disk");
@@ -189,7 +203,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
                     "there is no process " + process + " in a group of " + n + "; they are numbered from 0 to n - 1");
         }
         MemberSetup<P> setup =
-                new MemberSetup<>(group, n, process, protocol, values, policy, joining, sharesProposals, disk, probe);
+                new MemberSetup<>(group, n, process, protocol, values, policy, joining, sharesProposals, readQuorum, disk, probe);
         setup.checkTypes(disk != null);
         return Behaviors.setup(context -> {
             try {

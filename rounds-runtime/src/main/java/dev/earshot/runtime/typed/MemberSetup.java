@@ -13,6 +13,7 @@ import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.Probe;
+import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.text.UnknownFormException;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/** What a {@link MemberBehavior} was given. The configuration supplies what is null. */
+/** What a {@link MemberBehavior} was given. The configuration supplies a missing policy or disk. */
 record MemberSetup<P extends RoundProcess<?, ?>>(
         String group,
         int n,
@@ -37,6 +38,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         @Nullable RoundPolicy policy,
         @Nullable LongFunction<?> joining,
         boolean sharesInputs,
+        @Nullable ReadQuorum readQuorum,
         @Nullable Supplier<? extends Disk> disk,
         @Nullable Probe<P> probe) {
     private static final int LARGEST = 1 << 24;

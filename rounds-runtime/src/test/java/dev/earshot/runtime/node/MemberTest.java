@@ -617,6 +617,19 @@ class MemberTest {
     }
 
     @Test
+    void a_read_fails_beside_one_silent_peer_if_all_must_answer() throws IOException {
+        file("");
+        start(0, builder(0).readQuorum(ReadQuorum.ALL));
+        start(1, 2);
+        decide(1, "a");
+        assertThat(get(members.get(0).read(2))).isEmpty();
+
+        stop(2);
+
+        assertThatThrownBy(() -> get(members.get(0).read(2))).isInstanceOf(RejectedExecutionException.class);
+    }
+
+    @Test
     void a_read_that_no_peer_answers_fails_with_advice() throws IOException {
         file("");
         start(0, 1, 2);

@@ -32,6 +32,7 @@ import dev.earshot.runtime.journal.HangingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NoResultException;
+import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.toy.ToyLastVoting;
@@ -187,6 +188,16 @@ class MemberBehaviorTest {
         assertThatThrownBy(read(member, 0)::join)
                 .cause()
                 .hasMessage("cannot read in instance 0; choose an instance number from 1 to 2^62");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_read_fails_beside_one_silent_peer_if_all_must_answer() {
+        var members = three(voting().readQuorum(ReadQuorum.ALL));
+
+        kit.stop(members.get(2));
+
+        fails(read(members.get(0), 1), RejectedExecutionException.class);
     }
 
     @Tag("medium")

@@ -1,0 +1,147 @@
+package dev.earshot.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.wire.InstanceState;
+import dev.earshot.runtime.wire.InstanceState.Kind;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class ReadQuorumTest {
+    private final ScriptedGroup group = new ScriptedGroup();
+
+    /** A process aborts alone on an amount that is larger than all sampled inputs. */
+    static final class Approval extends DecidingProcess<Integer, Boolean> {
+        boolean agrees;
+
+        @Override
+        protected void init(Integer amount) {
+            agrees = amount <= 1000;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Round<Boolean>() {
+                @Override
+                public void send(Outbox<Boolean> out) {
+                    out.broadcast(agrees);
+                }
+
+                @Override
+                public void update(Mailbox<Boolean> in) {
+                    if (in.exists(yes -> !yes)) {
+                        decide(false);
+                    } else if (in.size() == n()) {
+                        decide(true);
+                    }
+                }
+            });
+        }
+    }
+
+    private void start(@Nullable ReadQuorum quorum) {
+        start(
+                quorum,
+                Protocol.of(Approval::new, spec -> {
+                    spec.property("agreement", Consensus.agreement());
+                    spec.step("irrevocability", Consensus.irrevocability());
+                }));
+    }
+
+    private void start(@Nullable ReadQuorum quorum, Protocol<Approval> protocol) {
+        group.blueprint = new GroupDefinition<>("test", 3, 1, protocol, Integer.class, false).withReadQuorum(quorum);
+        group.start(0, 1, 2);
+    }
+
+    private void crashP0() {
+        group.crash(0);
+        group.run(3000);
+    }
+
+    private List<String> warnings() {
+        return group.notices.stream().filter(line -> line.contains("reads instance")).toList();
+    }
+
+    private Kind readAtP1(long instance) {
+        List<InstanceState> states = new ArrayList<>();
+        group.get(1).begin();
+        group.get(1).read(0, instance, states::add);
+        group.wake(1);
+        group.run(2600);
+        assertThat(states).hasSize(1);
+        return states.get(0).kind();
+    }
+
+    @Test
+    void with_all_a_decision_of_a_silent_minority_is_not_denied() {
+        start(ReadQuorum.ALL);
+        List<Reply> alone = group.propose(0, 0, 1, 5000);
+        group.run(500);
+        assertThat(readAtP1(2)).isEqualTo(Kind.UNUSED);
+
+        crashP0();
+
+        assertThat(alone).extracting(Reply::value).containsExactly(false);
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
+    }
+
+    @Test
+    void a_stated_majority_settles_a_read_without_a_guess_or_a_warning() {
+        start(ReadQuorum.MAJORITY, Protocol.of(Approval::new, spec -> {}));
+        crashP0();
+
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void a_stated_majority_counts_only_the_members_that_have_not_started_the_instance() {
+        start(ReadQuorum.MAJORITY);
+        crashP0();
+        group.propose(2, 0, 1, 7);
+
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
+    }
+
+    @Test
+    void without_the_setting_the_first_empty_answer_that_rests_on_the_guess_warns() {
+        start(null);
+        crashP0();
+
+        assertThat(List.of(readAtP1(1), readAtP1(2))).containsOnly(Kind.UNUSED);
+        assertThat(warnings())
+                .containsExactly("p1 reads instance 1 as empty although not all members have answered; it only guesses"
+                        + " that no minority of Approval can decide alone; give its builder readQuorum(ReadQuorum.ALL),"
+                        + " or ReadQuorum.MAJORITY if every decision needs a majority");
+    }
+
+    @Test
+    void neither_an_answer_of_all_members_nor_a_failure_warns() {
+        start(null);
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
+
+        group.crash(0, 2);
+
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void without_the_setting_all_must_answer_unless_agreement_is_claimed() {
+        start(null, Protocol.of(Approval::new, spec -> {}));
+        crashP0();
+
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
+    }
+}
