@@ -81,6 +81,17 @@ class AkkaProjectTest {
     }
 
     @Tag("medium")
+    @ParameterizedTest
+    @CsvSource({"LastVoting, MAJORITY", "UniformVoting, ALL"})
+    void the_application_reads_by_a_majority_only_if_that_is_proved_right(String original, String quorum) {
+        Ran.in(folder, "new", ".", "--akka", "--from", original);
+
+        assertThat(folder.resolve("src/main/java/org/example/Seats.java"))
+                .content()
+                .contains(".readQuorum(ReadQuorum." + quorum + ")");
+    }
+
+    @Tag("medium")
     @Test
     void the_application_compiles_without_a_warning() {
         compile();

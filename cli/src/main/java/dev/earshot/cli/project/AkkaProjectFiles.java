@@ -33,7 +33,7 @@ final class AkkaProjectFiles {
         }
         String name = starter.names().className();
         if (CLASSES.stream()
-                .anyMatch(it -> new JavaSourceRenamer(source(it, starter.names().packageName(), "$"))
+                .anyMatch(it -> new JavaSourceRenamer(source(it, starter.names().packageName(), "$", entry))
                         .words()
                         .contains(name))) {
             throw new InputException("--name is '" + name
@@ -47,16 +47,19 @@ final class AkkaProjectFiles {
                 && entry.defaults(N).isEmpty();
     }
 
-    private static String source(String name, String packageName, String protocol) {
-        return ProjectTemplates.filled("akka/" + name + ".java", Map.of("package", packageName, "protocol", protocol));
+    private static String source(String name, String packageName, String protocol, Entry original) {
+        String quorum = CatalogueReadQuorums.of(original).name();
+        return ProjectTemplates.filled(
+                "akka/" + name + ".java", Map.of("package", packageName, "protocol", protocol, "quorum", quorum));
     }
 
     /** Adds its files to those of the project. */
-    static void addTo(Map<String, String> files, AlgorithmClassName names) {
+    static void addTo(Map<String, String> files, StarterAlgorithm starter) {
+        AlgorithmClassName names = starter.names();
         for (String name : CLASSES) {
             files.put(
                     names.file(name.endsWith("Test") ? "test" : "main", name),
-                    source(name, names.packageName(), names.className()));
+                    source(name, names.packageName(), names.className(), starter.original().orElseThrow()));
         }
         for (String resource : List.of("application.conf", "logback.xml")) {
             files.put("src/main/resources/" + resource, ProjectTemplates.text("akka/" + resource));

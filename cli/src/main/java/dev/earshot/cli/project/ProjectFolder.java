@@ -51,7 +51,7 @@ record ProjectFolder(Path root, Path shown) {
         texts.putAll(starter.sources());
         texts.put("README.md", readme(tool, artifact, starter));
         if (withAkka) {
-            AkkaProjectFiles.addTo(texts, starter.names());
+            AkkaProjectFiles.addTo(texts, starter);
             files.writeScript("cluster", AkkaProjectFiles.script(starter.names()));
         }
         texts.forEach(files::write);
