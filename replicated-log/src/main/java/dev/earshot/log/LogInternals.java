@@ -2,6 +2,7 @@ package dev.earshot.log;
 
 import dev.earshot.log.net.FileDescriptorBudget;
 import dev.earshot.log.net.TlsHandshakeExecutor;
+import dev.earshot.log.ports.MemberHealth;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
@@ -81,8 +82,8 @@ public final class LogInternals {
         return LogAdmin.backup(client, file, true);
     }
 
-    /** Asks each member, and returns a line for each that answers and has a slow disk. */
-    public static List<String> slowDisks(LogClient client, LogStatus status) {
-        return SlowDiskQuery.of(client, status);
+    /** Asks each member about its disk and its round trips. */
+    public static List<MemberHealth> health(LogClient client, LogStatus status) {
+        return HealthQuery.of(client, status);
     }
 }

@@ -2,6 +2,8 @@ package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.LogAdmin;
@@ -9,6 +11,7 @@ import dev.earshot.log.LogClient;
 import dev.earshot.log.LogException;
 import dev.earshot.log.LogInternals;
 import dev.earshot.log.LogStatus;
+import dev.earshot.log.ports.MemberHealth;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,13 +20,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** Shows a log as its leader sees it. */
 @Command(
         name = "status",
         description = {
-            "Show the leader and commit index of a log, and each member's applied index and lag.",
+            "Show the leader and commit index of a log, and each member's applied index, lag and round trips.",
             "The exit code is 2 unless there is a leader that reaches all members, and no disk is slow."
         })
 final class LogStatusCommand extends LogClientCommand {
@@ -33,12 +37,36 @@ final class LogStatusCommand extends LogClientCommand {
     Answer ask(Console console, GroupConfig group, LogClient client) {
         LogStatus status = client.status().join();
         boolean well = status.leader().isPresent() && status.members().stream().allMatch(LogStatus.Member::reachable);
-        List<String> troubles = new ArrayList<>(LogInternals.slowDisks(client, status));
+        List<MemberHealth> health = LogInternals.health(client, status);
+        List<String> troubles = health.stream()
+                .map(MemberHealth::diskWarning)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
         if (!well) {
             diagnosis(client).filter(why -> !troubles.contains(why)).ifPresent(troubles::add);
         }
-        Answer answer = describe(status, well && troubles.isEmpty() ? Exit.HOLDS : Exit.UNDECIDED);
+        Answer answer = withRoundTrips(
+                describe(status, well && troubles.isEmpty() ? Exit.HOLDS : Exit.UNDECIDED),
+                new RoundTripTable(status, health));
         return troubles.isEmpty() ? answer : explained(answer, String.join("\n", troubles));
+    }
+
+    Answer withRoundTrips(Answer answer, RoundTripTable trips) {
+        Map<String, Object> data = new LinkedHashMap<>(answer.data());
+        data.put("roundTrips", trips.data());
+        trips.nearerLeader().ifPresent(member -> data.put("nearerLeader", member));
+        return new Answer(answer.exit(), answer.text() + trips.text(this::leadCommand), data, answer.summary());
+    }
+
+    private String leadCommand(String member) {
+        List<String> words = new ArrayList<>(List.of("log", "members", file.toString(), "lead", member));
+        if (!log.equals(KeyValueStore.LOG)) {
+            words.addAll(List.of("--log", log));
+        }
+        if (insecure.allowed) {
+            words.add("--insecure");
+        }
+        return new ClassPathOption().command(words);
     }
 
     private static Optional<String> diagnosis(LogClient client) {

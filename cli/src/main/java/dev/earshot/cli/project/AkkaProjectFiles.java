@@ -59,7 +59,11 @@ final class AkkaProjectFiles {
         for (String name : CLASSES) {
             files.put(
                     names.file(name.endsWith("Test") ? "test" : "main", name),
-                    source(name, names.packageName(), names.className(), starter.original().orElseThrow()));
+                    source(
+                            name,
+                            names.packageName(),
+                            names.className(),
+                            starter.original().orElseThrow()));
         }
         for (String resource : List.of("application.conf", "logback.xml")) {
             files.put("src/main/resources/" + resource, ProjectTemplates.text("akka/" + resource));

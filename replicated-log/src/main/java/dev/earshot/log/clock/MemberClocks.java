@@ -43,6 +43,7 @@ public final class MemberClocks {
 
     final OwnClock own;
 
+    private final RoundTripTimes roundTrips = new RoundTripTimes();
     private final String name;
     private final Consumer<String> notices;
     private final long roundLength;
@@ -151,12 +152,18 @@ public final class MemberClocks {
         if (askedIn < oldestRound || own.most() - askedAt > roundLength) {
             return false;
         }
+        roundTrips.add(member, own.most() - askedAt);
         long shown = wall == UNTOLD ? own.wall() : wall;
         peer.last = new Reading(askedIn, askedAt, new Span(shown - own.least(), shown - askedAt));
         hasNewcomer |= peer.beforeRound == null;
         changes++;
         report(member, peer);
         return true;
+    }
+
+    /** How long the echoes have taken. */
+    public RoundTripTimes roundTrips() {
+        return roundTrips;
     }
 
     /** The member's clock in this round, or null if it does not count. */

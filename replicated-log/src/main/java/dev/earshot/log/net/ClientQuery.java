@@ -8,6 +8,9 @@ public interface ClientQuery {
     /** As the query of a {@link Kind#DIAGNOSIS}, this byte asks whether the disk is slow. */
     byte OF_DISK = 1;
 
+    /** As the query of a {@link Kind#DIAGNOSIS}, this byte asks for a {@link RoundTripText}. */
+    byte OF_ROUND_TRIPS = 2;
+
     /** The status of the log, or a query with its guarantee. */
     enum Kind {
         STATUS,

@@ -114,8 +114,11 @@ final class RemoteClientHandler implements FramedTcpConnection.Receiver {
         } else if (kind == ClientQuery.Kind.STATUS) {
             send(new ClientReply.Described(id, replica.position()));
         } else if (kind == ClientQuery.Kind.DIAGNOSIS) {
-            String text =
-                    query.length == 1 && query[0] == ClientQuery.OF_DISK ? replica.diskWarning() : replica.diagnosis();
+            String text = switch (query.length == 1 ? query[0] : 0) {
+                case ClientQuery.OF_DISK -> replica.diskWarning();
+                case ClientQuery.OF_ROUND_TRIPS -> RoundTripText.write(replica.roundTrips());
+                default -> replica.diagnosis();
+            };
             send(new ClientReply.Value(id, replica.applied(), text.getBytes(StandardCharsets.UTF_8)));
         } else if (kind == ClientQuery.Kind.STALE || (kind == ClientQuery.Kind.BACKUP && export.continues(query))) {
             evaluate(id, kind, replica.applied(), query);

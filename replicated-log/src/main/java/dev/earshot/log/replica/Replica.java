@@ -24,6 +24,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -187,6 +189,17 @@ public final class Replica {
     /** A line for the operator if this member's disk is slow; otherwise empty. */
     public String diskWarning() {
         return host.syncs.warning(host.ports.now());
+    }
+
+    /** The milliseconds of a round trip to each other member that is reachable and has been measured. */
+    public SortedMap<String, Long> roundTrips() {
+        SortedMap<String, Long> trips = new TreeMap<>();
+        for (ReplicaPeer peer : peers.all()) {
+            if (peer.isMember && peer.isUp()) {
+                host.clocks.roundTrips().to(peer.name()).ifPresent(millis -> trips.put(peer.name(), millis));
+            }
+        }
+        return trips;
     }
 
     /**

@@ -137,8 +137,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         }
         this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
         var majority = new MajorityReads(blueprint, needsMajority, notices::warn);
-        this.reads =
-                new DecisionReads(context.n(), tells, majority::areAllowed, majority::settled, lookups, histories, this);
+        this.reads = new DecisionReads(
+                context.n(), tells, majority::areAllowed, majority::settled, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();

@@ -29,7 +29,8 @@ final class MajorityReads {
         if (blueprint.readQuorum == null && !hasWarned) {
             hasWarned = true;
             warnings.accept("reads instance " + instance + " as empty although not all members have answered; it only"
-                    + " guesses that no minority of " + blueprint.protocol.name() + " can decide alone; give its builder"
+                    + " guesses that no minority of " + blueprint.protocol.name()
+                    + " can decide alone; give its builder"
                     + " readQuorum(ReadQuorum.ALL), or ReadQuorum.MAJORITY if every decision needs a majority");
         }
     }

@@ -8,8 +8,9 @@ public final class NoResultException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     NoResultException(long instance) {
-        super("the member has no result in instance " + instance
-                + ": the result is no longer retained, the instance was dropped at a full member, the"
-                + " member has since lost its journal, or another member has a result that may not be told; ask another member, or go on with a higher number");
+        super(
+                "the member has no result in instance " + instance
+                        + ": the result is no longer retained, the instance was dropped at a full member, the"
+                        + " member has since lost its journal, or another member has a result that may not be told; ask another member, or go on with a higher number");
     }
 }

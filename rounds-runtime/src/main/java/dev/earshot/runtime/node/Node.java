@@ -83,7 +83,8 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         RoundPolicy policy = settings.policy == null ? config.policy() : settings.policy;
         ProcessContext.check(settings.protocol, n, policy);
         GroupDefinition<P> blueprint = new GroupDefinition<>(
-                config.name(), n, config.groups(), settings.protocol, settings.values, settings.probe != null).withReadQuorum(settings.readQuorum);
+                        config.name(), n, config.groups(), settings.protocol, settings.values, settings.probe != null)
+                .withReadQuorum(settings.readQuorum);
         this.tls = config.tls(name, settings.insecure, notices::complain);
         Optional<WatchedDisk> disk = Optional.ofNullable(settings.disk)
                 .or(() -> config.journal().map(folder -> new FileDisk(folder.resolve(name))))

@@ -202,8 +202,8 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(
                     "there is no process " + process + " in a group of " + n + "; they are numbered from 0 to n - 1");
         }
-        MemberSetup<P> setup =
-                new MemberSetup<>(group, n, process, protocol, values, policy, joining, sharesProposals, readQuorum, disk, probe);
+        MemberSetup<P> setup = new MemberSetup<>(
+                group, n, process, protocol, values, policy, joining, sharesProposals, readQuorum, disk, probe);
         setup.checkTypes(disk != null);
         return Behaviors.setup(context -> {
             try {

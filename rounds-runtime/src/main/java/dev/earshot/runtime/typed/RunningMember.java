@@ -143,7 +143,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     /** Reads the journal, on the blocking dispatcher. */
     private Opened open(NodeSettings settings) {
         GroupDefinition<P> blueprint = new GroupDefinition<>(
-                setup.group(), setup.n(), 1, setup.protocol(), setup.values(), setup.probe() != null).withReadQuorum(setup.readQuorum());
+                        setup.group(), setup.n(), 1, setup.protocol(), setup.values(), setup.probe() != null)
+                .withReadQuorum(setup.readQuorum());
         return new Opened(
                 new NodeMachine<>(blueprint, settings, disk, new SecureRandom(), this, setup.probe()),
                 blueprint.wire());

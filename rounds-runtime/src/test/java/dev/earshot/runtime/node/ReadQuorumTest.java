@@ -51,12 +51,10 @@ class ReadQuorumTest {
     }
 
     private void start(@Nullable ReadQuorum quorum) {
-        start(
-                quorum,
-                Protocol.of(Approval::new, spec -> {
-                    spec.property("agreement", Consensus.agreement());
-                    spec.step("irrevocability", Consensus.irrevocability());
-                }));
+        start(quorum, Protocol.of(Approval::new, spec -> {
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+        }));
     }
 
     private void start(@Nullable ReadQuorum quorum, Protocol<Approval> protocol) {
@@ -70,7 +68,9 @@ class ReadQuorumTest {
     }
 
     private List<String> warnings() {
-        return group.notices.stream().filter(line -> line.contains("reads instance")).toList();
+        return group.notices.stream()
+                .filter(line -> line.contains("reads instance"))
+                .toList();
     }
 
     private Kind readAtP1(long instance) {

@@ -83,16 +83,8 @@ final class ScriptedGroup {
     /** Starts the members, and runs no turn. */
     void open(int version, int... processes) {
         for (int p : processes) {
-            NodeSettings settings = new NodeSettings(
-                    p,
-                    false,
-                    policy,
-                    mostInstances,
-                    results,
-                    1 << 20,
-                    1 << 15,
-                    joining,
-                    sharesInputs);
+            NodeSettings settings =
+                    new NodeSettings(p, false, policy, mostInstances, results, 1 << 20, 1 << 15, joining, sharesInputs);
             NodeMachine<?> machine =
                     new NodeMachine<>(blueprint.speaking(version), settings, disks[p], random, ports(p), null);
             machine.start();
