@@ -39,7 +39,9 @@ final class RoundTripTable {
         if (!voters.contains(from.member())) {
             return Optional.empty();
         }
-        return Stream.concat(Stream.of(0L), voters.stream().map(from.roundTrips()::get))
+        return Stream.concat(
+                        Stream.of(0L),
+                        voters.stream().map(voter -> from.roundTrips().get(voter)))
                 .filter(Objects::nonNull)
                 .sorted()
                 .skip(voters.size() / 2)
