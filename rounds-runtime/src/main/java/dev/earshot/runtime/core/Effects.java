@@ -36,6 +36,14 @@ public interface Effects {
     default void helped(RuntimeRule rule) {}
 
     /**
+     * This instance does without these members from now on, since half the group finds them late.
+     *
+     * @hidden
+     */
+    @Internal
+    default void sidelines(PidSet members) {}
+
+    /**
      * The {@link #suspected} processes that are not silent, but answer very late.
      *
      * @hidden

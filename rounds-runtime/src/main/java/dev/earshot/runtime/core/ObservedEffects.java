@@ -49,6 +49,12 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
     }
 
     @Override
+    public void sidelines(PidSet members) {
+        observer.sidelines(self, members);
+        effects.sidelines(members);
+    }
+
+    @Override
     public void send(int to, int round, SenderStatus progress, Object payload) {
         effects.send(to, round, progress, payload);
     }

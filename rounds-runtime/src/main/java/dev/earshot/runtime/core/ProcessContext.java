@@ -1,6 +1,5 @@
 package dev.earshot.runtime.core;
 
-import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
@@ -15,6 +14,7 @@ import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.TimedPhaseSchedule;
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;

@@ -115,7 +115,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.help = new HelpNotices(effects);
         this.timer = new RoundTimer(this, context, timing, help);
         this.coordinators = new CoordinatorLookup(context, host, order);
-        this.sidelined = new SidelinedMembers(this, context);
+        this.sidelined = new SidelinedMembers(this, context, help);
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -468,15 +468,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        sidelined.noteDuration(now - startedAt);
-        sidelined.update();
-        if (!timer.isHeld() && sidelined.coordinate()) {
-            settle();
-            if (current != round || !isRunning()) {
-                return;
-            }
-        }
-        if (timer.putsOffTimeout()) {
+        if (leavesSidelinedPhase() || timer.putsOffTimeout()) {
             return;
         }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
@@ -521,6 +513,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(round));
         }
+    }
+
+    /** The timer has run out. Returns whether the round has closed instead, since its coordinator is sidelined by now. */
+    private boolean leavesSidelinedPhase() {
+        int round = current;
+        sidelined.noteDuration(now - startedAt);
+        sidelined.update();
+        if (!timer.isHeld() && sidelined.coordinate()) {
+            settle();
+        }
+        return current != round || !isRunning();
     }
 
     /** A process waits for the one that it has asked. If it has asked nobody, as Paxos at first, that is its coordinator. */
@@ -591,7 +594,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return true;
         }
         if (sidelined.areAllThatWork() && mayLeaveOthers()) {
-            help.report(RuntimeRule.SIDELINE);
             end(End.LINGERED);
             return true;
         }
@@ -734,8 +736,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
             boolean isInVain = cause == null && suspects && waitsInVain();
-            boolean doesWithout = cause == null && !isInVain && (sidelined.coordinate() || sidelined.areAllThatIsMissing(inbox));
-            if (cause == null && !isInVain && !doesWithout) {
+            if (cause == null && !isInVain && !sidelined.coordinate() && !sidelined.areAllThatIsMissing(inbox)) {
                 break;
             }
             if (left-- == 0 || (cause == Cause.ENOUGH || isEarly(cause)) && quickLeft-- == 0) {
@@ -747,10 +748,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 if (!effects.buried().isEmpty()) {
                     help.report(timer.recoveryRule());
                 }
-                quickLeft = context.quick;
             }
-            if (doesWithout) {
-                help.report(RuntimeRule.SIDELINE);
+            if (cause == null) {
                 quickLeft = context.quick;
             }
             close(cause == null ? Cause.ENOUGH : cause);

@@ -54,6 +54,14 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
     default void helped(Pid p, RuntimeRule rule) {}
 
     /**
+     * The process does without these members from now on. That is also told as {@linkplain #helped help}.
+     *
+     * @hidden
+     */
+    @Internal
+    default void sidelines(Pid p, PidSet members) {}
+
+    /**
      * The code of a round threw at the process, which takes no further part.
      *
      * @param round the round it was in
@@ -114,6 +122,12 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
             public void helped(Pid p, RuntimeRule rule) {
                 first.helped(p, rule);
                 second.helped(p, rule);
+            }
+
+            @Override
+            public void sidelines(Pid p, PidSet members) {
+                first.sidelines(p, members);
+                second.sidelines(p, members);
             }
 
             @Override

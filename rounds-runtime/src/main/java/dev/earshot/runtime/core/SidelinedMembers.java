@@ -15,11 +15,13 @@ import org.jspecify.annotations.NullMarked;
 final class SidelinedMembers {
     private final Rounds<?> rounds;
     private final ProcessContext<?> context;
+    private final HelpNotices help;
     private PidSet members = PidSet.empty();
 
-    SidelinedMembers(Rounds<?> rounds, ProcessContext<?> context) {
+    SidelinedMembers(Rounds<?> rounds, ProcessContext<?> context, HelpNotices help) {
         this.rounds = rounds;
         this.context = context;
+        this.help = help;
     }
 
     /** Whether the rule is on, and the algorithm and the policy allow it. Liars could complain of the honest. */
@@ -38,8 +40,10 @@ final class SidelinedMembers {
 
     /** Adds those that are sidelined now. */
     void update() {
-        if (context.sidelining != null) {
+        if (context.sidelining != null && !context.sidelining.sidelined().isSubsetOf(members)) {
             members = members.or(context.sidelining.sidelined());
+            help.report(RuntimeRule.SIDELINE);
+            rounds.effects.sidelines(members);
         }
     }
 
@@ -50,8 +54,11 @@ final class SidelinedMembers {
         }
     }
 
-    /** Whether the instance does without them in its current round. */
-    boolean apply() {
+    /**
+     * Whether the current round does without them. They count again if they and the suspects are half of the group. They also
+     * count once every process has had a phase, and in timed rounds, so the promise of progress does not rest on this rule.
+     */
+    private boolean apply() {
         return !members.isEmpty()
                 && rounds.current < context.suspicion.horizon
                 && !rounds.afterwards.isQuiet()
@@ -73,7 +80,7 @@ final class SidelinedMembers {
         return context.suspicion.applies(missed) && context.suspicion.areOthersDone(missed, rounds.others);
     }
 
-    /** Whether the round has heard more than two thirds, which is enough for every algorithm of consensus, and lacks only them. */
+    /** Whether the round lacks only them, and has heard more than two thirds, which OneThirdRule needs. */
     boolean areAllThatIsMissing(Inbox inbox) {
         return apply()
                 && 3 * inbox.size() > 2 * context.n

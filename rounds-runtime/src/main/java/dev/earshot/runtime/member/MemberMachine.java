@@ -1,13 +1,13 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.progress.LatenessReport;
-import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.progress.LatenessReport;
 import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -455,7 +455,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         PaceReport report = batch.isOnlyReport() ? null : live.recovery.reportFor(peer, turn.clock());
         Sidelining sidelining = context.sidelining();
         LatenessReport lateness = sidelining == null ? null : sidelining.reportFor(peer, flushedAt);
-        return lateness == null ? report : Objects.requireNonNullElse(report, PaceReport.EMPTY).with(lateness);
+        return lateness == null
+                ? report
+                : Objects.requireNonNullElse(report, PaceReport.EMPTY).with(lateness);
     }
 
     /** The process stops at once and forgets everything, results that it has not told included. */

@@ -1,6 +1,5 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.Effects;
 import dev.earshot.runtime.core.End;
@@ -10,6 +9,7 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.recovery.Recovery;
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param lateness null unless the sender looks for late members, or answers one that does
  */
 public record PaceReport(
-        Timestamps timestamps, boolean isBounded, List<Long> begun, @Nullable LatenessReport lateness) {
+        Timestamps timestamps,
+        boolean isBounded,
+        List<Long> begun,
+        @Nullable LatenessReport lateness) {
     /** A report names at most this many instances. */
     public static final int MOST_BEGUN = 1024;
 

@@ -25,8 +25,9 @@ final class Complaints {
 
     private void count() {
         accused = Arrays.stream(byVoter).reduce(PidSet.empty(), PidSet::or);
-        sidelined = PidSet.of(
-                accused.stream().filter(it -> 2 * votesAgainst(it) >= byVoter.length).toArray(Pid[]::new));
+        sidelined = PidSet.of(accused.stream()
+                .filter(it -> 2 * votesAgainst(it) >= byVoter.length)
+                .toArray(Pid[]::new));
     }
 
     private long votesAgainst(Pid member) {

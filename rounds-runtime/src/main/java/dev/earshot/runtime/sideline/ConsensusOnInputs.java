@@ -25,7 +25,8 @@ public final class ConsensusOnInputs {
 
     /** The name of a claim is the author's, and says nothing. Its serialised form names the method that has made it. */
     private static boolean isValidity(Object claim) {
-        if (claim.getClass().getNestHost() != Consensus.class || !claim.getClass().isSynthetic()) {
+        if (claim.getClass().getNestHost() != Consensus.class
+                || !claim.getClass().isSynthetic()) {
             return false;
         }
         try {
