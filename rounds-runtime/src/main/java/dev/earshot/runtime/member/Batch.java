@@ -3,6 +3,7 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.progress.PaceReport;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 
 /** Messages of one process to another, of any instances and rounds, sent together. */
 public final class Batch {
@@ -17,7 +18,7 @@ public final class Batch {
     static final byte TOLD = 7;
     /** The sender takes no part in the instance, and never will again. */
     static final byte GONE = 8;
-    /** It belongs to no instance, and only lets the batch's report travel. */
+    /** The sender begins the instance. It says so only to let the report of the batch travel. */
     static final byte REPORT = 9;
 
     int size;
@@ -98,9 +99,14 @@ public final class Batch {
 
     /** Keeps only the round messages that the receiver hears. */
     void sift(int from, int to, FilteringTransport.Hearing hearing) {
+        keep(i -> kinds[i] < PRESENT && hearing.hears(to, rounds[i], from));
+    }
+
+    /** Keeps only the entries whose index passes the test. */
+    void keep(IntPredicate isKept) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
-            if (kinds[i] < PRESENT && hearing.hears(to, rounds[i], from)) {
+            if (isKept.test(i)) {
                 kinds[kept] = kinds[i];
                 instances[kept] = instances[i];
                 rounds[kept] = rounds[i];

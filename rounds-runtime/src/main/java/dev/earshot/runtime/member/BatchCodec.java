@@ -2,12 +2,15 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.policy.SynchroniserSignal;
+import dev.earshot.runtime.progress.LatenessReport;
 import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.runtime.progress.Timestamps;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +27,8 @@ public final class BatchCodec {
 
     /** The form of frames with signals, and the tag of a signal in them. */
     private static final int SIGNALS = 2;
+
+    private static final Codec<PidSet> PROCESSES = Codec.of(PidSet.class);
 
     private final MessageCodec messages;
     private final ByteWriter out = new ByteWriter();
@@ -84,7 +89,7 @@ public final class BatchCodec {
         Batch batch = new Batch(Math.max(1, size));
         long instance = 0;
         for (int i = 0; i < size; i++) {
-            byte kind = (byte) in.readChoice(Batch.GONE);
+            byte kind = (byte) in.readChoice(Batch.REPORT);
             instance += in.readNumber();
             int round = kind < Batch.DONE ? (int) in.readNumber(0, Integer.MAX_VALUE) : 0;
             Object payload = null;
@@ -141,6 +146,33 @@ public final class BatchCodec {
             begun.add(number);
         }
         batch.report = new PaceReport(timestamps, isBounded, begun);
+    }
+
+    /** Whether the report of the batch speaks of late members. */
+    public static boolean hasLateness(Batch batch) {
+        return batch.report != null && batch.report.lateness() != null;
+    }
+
+    /** The batch is for a member that does not know the rule {@code sideline}. It may be empty afterwards. */
+    public static void dropLateness(Batch batch) {
+        batch.keep(i -> batch.kinds[i] != Batch.REPORT);
+        if (hasLateness(batch)) {
+            batch.report = batch.report.with(null);
+        }
+    }
+
+    /** Writes what the report says of late members, which it must have. */
+    public static void writeLateness(Batch batch, ByteWriter out) {
+        LatenessReport lateness = batch.report.lateness();
+        out.writeNumber(lateness.timestamps().sent());
+        out.writeNumber(lateness.timestamps().echo());
+        PROCESSES.write(lateness.complaints(), out);
+    }
+
+    /** Adds what was written of late members to the report of the batch. */
+    public static void readLateness(Batch batch, ByteReader in) {
+        Timestamps timestamps = new Timestamps(in.readNumber(), in.readNumber());
+        batch.report = batch.report.with(new LatenessReport(timestamps, PROCESSES.read(in)));
     }
 
     /** Writes the injected delays. */

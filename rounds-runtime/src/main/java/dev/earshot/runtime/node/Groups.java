@@ -52,6 +52,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** The first version of the wire that carries reports for the window. */
     private static final int REPORTS_SINCE = 4;
 
+    private static final int LATENESS_SINCE = 5;
+
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Each group gets at least this share of a bound. */
@@ -200,7 +202,12 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (BatchCodec.hasReport(batch) && outbox.version(to) < REPORTS_SINCE) {
             BatchCodec.dropReport(batch);
         }
-        outbox.add(to, new Frame.Messages(group, batch));
+        if (context.sidelining() != null && outbox.version(to) < LATENESS_SINCE) {
+            BatchCodec.dropLateness(batch);
+        }
+        if (batch.size() > 0) {
+            outbox.add(to, new Frame.Messages(group, batch));
+        }
     }
 
     /** Another member chooses the number, so a number that the user's function rejects must not stop this one. */

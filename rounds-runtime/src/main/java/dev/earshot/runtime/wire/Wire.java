@@ -29,7 +29,7 @@ public final class Wire {
     /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
     /** The highest version that this release speaks. Two members use the highest that both speak. */
-    public static final int LATEST = 4;
+    public static final int LATEST = 5;
     /** No header of a frame has more bytes. */
     public static final int LARGEST_HEADER = 46;
     /** Instances are numbered from 1 to this. */
@@ -51,6 +51,7 @@ public final class Wire {
     private static final int LOOKUP = 11;
     private static final int LOOKUP_ANSWER = 12;
     private static final int REPORTED_MESSAGES = 13;
+    private static final int MESSAGES_WITH_LATENESS = 14;
 
     /** The first byte of the frames from wire 2 on. */
     private static final int STAMPED = 2;
@@ -127,7 +128,8 @@ public final class Wire {
     public void write(Frame.Part part, ByteWriter out) {
         if (part instanceof Frame.Messages messages) {
             boolean hasReport = BatchCodec.hasReport(messages.batch());
-            out.writeByte(hasReport ? REPORTED_MESSAGES : MESSAGES);
+            boolean hasLateness = BatchCodec.hasLateness(messages.batch());
+            out.writeByte(hasLateness ? MESSAGES_WITH_LATENESS : hasReport ? REPORTED_MESSAGES : MESSAGES);
             out.writeNumber(messages.group());
             out.writeBytes(batches.write(messages.batch()));
             if (delays) {
@@ -135,6 +137,9 @@ public final class Wire {
             }
             if (hasReport) {
                 BatchCodec.writeReport(messages.batch(), out);
+            }
+            if (hasLateness) {
+                BatchCodec.writeLateness(messages.batch(), out);
             }
         } else if (part instanceof Frame.Input input) {
             out.writeByte(INPUT);
@@ -219,7 +224,7 @@ public final class Wire {
             parts.add(new SenderJournalPosition(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
-            int kind = in.readChoice(version == VERSION ? INPUT : REPORTED_MESSAGES);
+            int kind = in.readChoice(version == VERSION ? INPUT : MESSAGES_WITH_LATENESS);
             if (kind == HELLO) {
                 if (version > VERSION) {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
@@ -239,7 +244,7 @@ public final class Wire {
 
     private Frame.Part readPart(int kind, ByteReader in) {
         return switch (kind) {
-            case MESSAGES, REPORTED_MESSAGES -> readMessages(kind == REPORTED_MESSAGES, in);
+            case MESSAGES, REPORTED_MESSAGES, MESSAGES_WITH_LATENESS -> readMessages(kind, in);
             case INPUT -> readInput(in);
             case QUESTION, RESULT, ANSWER -> readCatchUp(kind, in);
             case IN_GROUP ->
@@ -285,7 +290,7 @@ public final class Wire {
         return version;
     }
 
-    private Frame.Messages readMessages(boolean hasReport, ByteReader in) {
+    private Frame.Messages readMessages(int kind, ByteReader in) {
         int group = (int) in.readNumber(0, groups - 1);
         Batch batch = batches.read(in.readBytes());
         if (batch.highest() > LAST_INSTANCE) {
@@ -294,8 +299,11 @@ public final class Wire {
         if (delays) {
             BatchCodec.readDelays(batch, in);
         }
-        if (hasReport) {
+        if (kind != MESSAGES) {
             BatchCodec.readReport(batch, in);
+        }
+        if (kind == MESSAGES_WITH_LATENESS) {
+            BatchCodec.readLateness(batch, in);
         }
         return new Frame.Messages(group, batch);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.Pid;
@@ -151,6 +152,24 @@ class FrozenWireTest {
     }
 
     @Test
+    void messages_with_a_report_on_late_members() throws IOException {
+        Frame.Messages messages = (Frame.Messages) parts(5, "lateness").get(1);
+        ByteWriter out = new ByteWriter();
+        BatchCodec.writeLateness(messages.batch(), out);
+        ByteReader lateness = new ByteReader(out.take());
+
+        assertThat(messages.batch().instance(0)).isEqualTo(300);
+        assertThat(List.of(lateness.readNumber(), lateness.readNumber())).containsExactly(1_000L, 2L);
+        assertThat(Codec.of(PidSet.class).read(lateness)).isEqualTo(PidSet.of(Pid.of(0), Pid.of(2)));
+
+        BatchCodec.dropLateness(messages.batch());
+
+        assertThat(messages.batch().size())
+                .as("its entry only carried the report")
+                .isZero();
+    }
+
+    @Test
     void greetings() throws IOException {
         Greeting first = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(1, "greeting")));
         Greeting second = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(2, "greeting")));
@@ -160,7 +179,7 @@ class FrozenWireTest {
         assertThat(first.release()).isEmpty();
         assertThat(second.release()).contains("0.2.0");
         assertThat(Greeting.of(1, IDENTITY).text().replaceFirst("release=.*", "release=0.2.0"))
-                .isEqualTo(second.text().replace("wire=2", "wire=4"));
+                .isEqualTo(second.text().replace("wire=2", "wire=5"));
     }
 
     @Test

@@ -16,7 +16,8 @@ final class BatchEntryReader {
         PRESENT,
         DONE,
         TOLD,
-        GONE
+        GONE,
+        REPORT
     }
 
     interface Reader {
@@ -33,7 +34,8 @@ final class BatchEntryReader {
         Kind.PRESENT,
         Kind.DONE,
         Kind.TOLD,
-        Kind.GONE
+        Kind.GONE,
+        Kind.REPORT
     };
 
     private static final VarHandle CODES = field("kinds", byte[].class);

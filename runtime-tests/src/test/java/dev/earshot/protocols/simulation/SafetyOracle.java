@@ -216,7 +216,7 @@ final class SafetyOracle {
                 switch (kind) {
                     case MESSAGE, PRESENT -> spoke(packet, history(messages.group(), instance), round, payload);
                     case TOLD -> told(packet.from(), history(messages.group(), instance), payload);
-                    case DONE, GONE -> {}
+                    case DONE, GONE, REPORT -> {}
                 }
             });
         }
