@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -120,6 +121,12 @@ public final class StatusCommand extends Question {
             rows.add(row);
             members.add(data);
         }
+        contacts.stream()
+                .flatMap(it -> it.status().stream())
+                .flatMap(it -> sidelined(it).stream())
+                .distinct()
+                .forEach(late -> remarks.append(late + " is sidelined: half the group finds it late, and does without"
+                        + " it; check its network, processor and disk\n"));
         List<String> notes = VersionSkewNotes.of(greetings);
         notes.forEach(note -> remarks.append("note: " + note + "\n"));
         Map<String, Object> all = new LinkedHashMap<>();
@@ -145,6 +152,14 @@ public final class StatusCommand extends Question {
             }
         }
         return silent;
+    }
+
+    /** The members that this one does without; it may be among them. */
+    private static List<String> sidelined(MemberStatus it) {
+        return IntStream.range(0, it.peers().size())
+                .filter(q -> it.peers().get(q).hint().contains(MemberCondition.SIDELINED))
+                .mapToObj(q -> "p" + q)
+                .toList();
     }
 
     private static List<String> cells(int self, MemberStatus it) {
@@ -189,7 +204,10 @@ public final class StatusCommand extends Question {
         data.put(
                 "cluster",
                 it.peers().stream()
-                        .map(peer -> peer.hint().replace(MemberCondition.CANNOT_LEARN, ""))
+                        .map(peer -> peer.hint()
+                                .replace(MemberCondition.CANNOT_LEARN, "")
+                                .replace(MemberCondition.SIDELINED, ""))
                         .toList());
+        data.put("sidelined", sidelined(it));
     }
 }

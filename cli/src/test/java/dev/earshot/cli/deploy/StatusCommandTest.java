@@ -53,9 +53,9 @@ class StatusCommandTest {
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
         assertThat(answer.text())
-                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 4\n")
+                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 5\n")
                 .contains("\nnote: compared with p0, p1 has other class files");
-        assertThat(answer.data().toString()).contains("release=9.9, wire=4", "release=null, wire=1");
+        assertThat(answer.data().toString()).contains("release=9.9, wire=5", "release=null, wire=1");
     }
 
     @Test
@@ -65,6 +65,19 @@ class StatusCommandTest {
         assertThat(status(new Greeting("p0 of x\nidentity=?"), ofWire1(1, 2, "a"))
                         .text())
                 .endsWith("\nnote: p0 does not say what it runs: the identity in its greeting is not Base64\n");
+    }
+
+    @Test
+    void a_sidelined_member_is_named_once_and_the_group_is_sound() {
+        List<MemberStatus.Peer> peers =
+                List.of(new MemberStatus.Peer(0, "up; sidelined"), new MemberStatus.Peer(0, "up"));
+        Contact contact = new Contact(Optional.of(new MemberStatus(true, 0, 0, 0, 0, -1, -1, 0, 0, peers)), "", false);
+
+        Answer answer = status(contact, contact);
+
+        assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
+        assertThat(answer.text()).containsOnlyOnce("\np0 is sidelined: ");
+        assertThat(answer.data().toString()).contains("cluster=[up, up], sidelined=[p0]");
     }
 
     @Test

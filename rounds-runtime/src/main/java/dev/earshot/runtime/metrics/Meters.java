@@ -1,5 +1,6 @@
 package dev.earshot.runtime.metrics;
 
+import dev.earshot.specs.api.Internal;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -70,10 +71,21 @@ public final class Meters implements AutoCloseable {
 
     /** Adds a number that goes up and down. */
     public void gauge(String name, String description, LongSupplier value) {
+        gauge(name, description, value, new String[0]);
+    }
+
+    /**
+     * The same with further tags.
+     *
+     * @hidden
+     */
+    @Internal
+    public void gauge(String name, String description, LongSupplier value, String... tags) {
         meters.put(
                 Gauge.builder("earshot." + name, value, LongSupplier::getAsLong)
                         .description(description)
                         .tags(common)
+                        .tags(tags)
                         .register(registry),
                 value);
     }

@@ -12,6 +12,7 @@ import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceState;
@@ -20,6 +21,7 @@ import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.PrintedLines;
@@ -361,7 +363,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
 
     /** The hint of the status about a process, of which the carrier believes this. */
     String hint(int process, String believed) {
-        return process == self && groups.cannotLearn() ? believed + MemberCondition.CANNOT_LEARN : believed;
+        return believed
+                + (sidelined().contains(process) ? MemberCondition.SIDELINED : "")
+                + (process == self && groups.cannotLearn() ? MemberCondition.CANNOT_LEARN : "");
     }
 
     /** Whether a peer may still be able to tell it the result of an instance from which it is barred. */
@@ -398,6 +402,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
 
     ProcessContext<P> context() {
         return context;
+    }
+
+    PidSet sidelined() {
+        Sidelining sidelining = context.sidelining();
+        return sidelining == null ? PidSet.empty() : sidelining.sidelined();
     }
 
     int undecided() {

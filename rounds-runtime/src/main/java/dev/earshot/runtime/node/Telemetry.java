@@ -56,6 +56,15 @@ final class Telemetry {
         meters.counter("refused", "wrong certificates, and forged or malformed frames", refused::getAsLong);
         meters.gauge("instances.undecided", "instances without a result", machine::undecided);
         meters.gauge("instances.live", "instances that take up memory", machine::live);
+        if (context.sidelining() != null) {
+            IntStream.range(0, context.n())
+                    .forEach(q -> meters.gauge(
+                            "sidelined",
+                            "1 while the group does without a member that it finds late",
+                            () -> machine.sidelined().contains(q) ? 1 : 0,
+                            "peer",
+                            "p" + q));
+        }
         if (machine.journalBytes() >= 0) {
             meters.gauge("journal.bytes", "what a recovery would read", machine::journalBytes);
         }

@@ -22,6 +22,9 @@ public enum MemberCondition {
     /** A member that cannot learn is ready all the same, so it says that at the end of its hint about itself. */
     public static final String CANNOT_LEARN = "; cannot learn results";
 
+    /** Ends the hint about a member that the group does without, but for {@link #CANNOT_LEARN}. */
+    public static final String SIDELINED = "; sidelined";
+
     private final long code;
 
     MemberCondition(long code) {

@@ -33,7 +33,7 @@ public record MemberStatus(
      * @param silentMillis since it last heard from it; -1 if the two have not accepted each other. For the member
      *     itself it is 0, or negative while it {@linkplain MemberStatus#isLearning learns} or
      *     {@linkplain MemberStatus#isDiskHung waits for its disk}.
-     * @param hint what the cluster believes of it; for the member itself, also whether it
+     * @param hint what the cluster believes of it, and "; sidelined" if the group finds it late; for the member itself, also whether it
      *     {@linkplain MemberStatus#cannotLearn cannot learn}
      */
     public record Peer(long silentMillis, String hint) {}
