@@ -43,25 +43,27 @@ final class Complaints {
         return sidelined;
     }
 
-    /**
-     * The members to which this one passes on its results. They complain of the first member that is not sidelined, which
-     * coordinates most instances, and they are too few to replace it.
-     */
+    /** The members to which this one passes on its results. */
     PidSet relayedBy(int relay) {
         if (isEmpty()) {
             return PidSet.empty();
         }
-        int coordinator = 0;
-        while (sidelined.contains(coordinator)) {
-            coordinator++;
-        }
         PidSet members = PidSet.empty();
         for (int q = 0; q < byVoter.length; q++) {
-            if (byVoter[q].contains(coordinator) && relayOf(q) == relay) {
+            if (needsRelay(q) && relayOf(q) == relay) {
                 members = members.with(Pid.of(q));
             }
         }
         return members;
+    }
+
+    /** Whether the member complains of the first one that is not sidelined, which coordinates most instances. */
+    private boolean needsRelay(int member) {
+        int coordinator = 0;
+        while (sidelined.contains(coordinator)) {
+            coordinator++;
+        }
+        return byVoter[member].contains(coordinator);
     }
 
     /** The last other member of which nobody complains, since the first ones coordinate; -1 if there is none. */

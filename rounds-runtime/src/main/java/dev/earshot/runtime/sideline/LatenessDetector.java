@@ -13,9 +13,9 @@ final class LatenessDetector {
     private static final int FACTOR = 3;
 
     /**
-     * A queue that a majority has had counts as usual until it could have drained at 97 % load, which takes so many times its
-     * length. After a backlog some members drain later than others. Sidelining those would raise the cost of an instance, and
-     * so keep a group near its capacity behind for good.
+     * A queue that a majority has had excuses every member until it could have drained at 97 % load, which takes so many times
+     * its length. After a backlog some members drain later than others. Sidelining those would raise the cost of an instance,
+     * and so keep a group near its capacity behind for good.
      */
     private static final int DRAINING = 30;
 
@@ -95,15 +95,14 @@ final class LatenessDetector {
         long majority = tripToMajority();
         draining = Math.max(majority, draining == 0 ? 0 : draining - (now - judgedAt) / DRAINING);
         judgedAt = now;
-        wasAnyLate = Arrays.stream(peers).anyMatch(it -> it.trip > FACTOR * majority + margin);
+        long bar = FACTOR * majority + margin;
+        wasAnyLate = Arrays.stream(peers).anyMatch(it -> it.trip > bar);
 
         PidSet late = PidSet.empty();
         PidSet held = PidSet.empty();
         for (int q = 0; q < peers.length; q++) {
             Peer peer = peers[q];
-            // a queue delays answers, and does not stop them
-            long usual = peer.unanswered > STREAK ? majority : draining;
-            peer.streak = peer.trip > FACTOR * usual + margin ? peer.streak + 1 : 0;
+            peer.streak = peer.trip > bar && !mayBeDraining(peer, margin) ? peer.streak + 1 : 0;
             if (peer.streak >= STREAK) {
                 renewComplaint(peer);
                 late = late.with(Pid.of(q));
@@ -130,6 +129,11 @@ final class LatenessDetector {
 
     private long tripToMajority() {
         return Arrays.stream(peers).mapToLong(it -> it.trip).sorted().toArray()[peers.length / 2];
+    }
+
+    /** A queue delays answers, and does not stop them. */
+    private boolean mayBeDraining(Peer peer, long margin) {
+        return peer.unanswered <= STREAK && peer.trip <= FACTOR * draining + margin;
     }
 
     private boolean isHeld(Peer peer) {

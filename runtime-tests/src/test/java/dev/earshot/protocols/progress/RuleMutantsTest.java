@@ -2,21 +2,12 @@ package dev.earshot.protocols.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.protocols.simulation.BytecodeEdit;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InsnNode;
 
 /** Each {@link ProgressRuleWitness} passes, and fails in a runtime without its rule. */
 class RuleMutantsTest {
@@ -68,64 +59,10 @@ class RuleMutantsTest {
     @MethodSource("mutants")
     void it_is_not_if_a_method_gives_a_constant(String type, String method, boolean value, ProgressRuleWitness witness)
             throws ReflectiveOperationException {
-        Class<?> mutated = new Mutated("dev.earshot.runtime." + type, method, value)
+        Class<?> mutated = new MutatedRuntime("dev.earshot.runtime." + type, method, value)
                 .loadClass(ProgressRuleWitness.class.getName());
 
         assertThat(mutated.getMethod("passes", String.class).invoke(null, witness.name()))
                 .isEqualTo(false);
-    }
-
-    /** Loads the runtime, the experiments and this package a second time. */
-    private static final class Mutated extends ClassLoader {
-        private final String owner;
-        private final String method;
-        private final boolean value;
-
-        Mutated(String owner, String method, boolean value) {
-            super(Mutated.class.getClassLoader());
-            this.owner = owner;
-            this.method = method;
-            this.value = value;
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (Stream.of(
-                            "dev.earshot.runtime.",
-                            "dev.earshot.experiments.",
-                            ProgressRuleWitness.class.getPackageName())
-                    .noneMatch(name::startsWith)) {
-                return super.loadClass(name, resolve);
-            }
-            Class<?> loaded = findLoadedClass(name);
-            if (loaded != null) {
-                return loaded;
-            }
-            try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
-                byte[] bytes = name.equals(owner) ? mutated(in.readAllBytes()) : in.readAllBytes();
-                return defineClass(name, bytes, 0, bytes.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
-
-        private byte[] mutated(byte[] original) {
-            ClassNode type = new ClassNode();
-            new ClassReader(original).accept(type, ClassReader.SKIP_FRAMES);
-            BytecodeEdit.returns(value)
-                    .apply(
-                            type.methods.stream()
-                                    .filter(it -> it.name.equals(method))
-                                    .findFirst()
-                                    .orElseThrow(),
-                            () -> {
-                                InsnList on = new InsnList();
-                                on.add(new InsnNode(Opcodes.ICONST_1));
-                                return on;
-                            });
-            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
-            type.accept(writer);
-            return writer.toByteArray();
-        }
     }
 }
