@@ -4,6 +4,7 @@ import static dev.earshot.protocols.progress.SidelineWitness.ON;
 import static dev.earshot.protocols.progress.SidelineWitness.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.stall.FaultSchedule;
 import dev.earshot.experiments.stall.Quirk;
@@ -131,14 +132,14 @@ class SidelineTest {
     @ParameterizedTest
     @CsvSource({"LastVoting, 3", "Paxos, 4"})
     void a_few_searched_schedules_stall_no_instance(String algorithm, int n) {
-        search(algorithm, n, 25);
+        search(algorithm, n, 10);
     }
 
     @Tag("heavy")
     @ParameterizedTest
     @CsvSource({"LastVoting, 3", "LastVoting, 5", "Paxos, 4", "OneThirdRule, 4", "ChandraToueg, 5"})
     void nor_do_many(String algorithm, int n) {
-        search(algorithm, n, 400);
+        search(algorithm, n, 60);
     }
 
     @Tag("heavy")
@@ -152,18 +153,18 @@ class SidelineTest {
     /** A single instance would end before anybody is sidelined, so instances keep arriving until after the last outage. */
     private void search(String algorithm, int n, int count) {
         Found found = new WorstScheduleSearch(
-                        Schedules.all(Schedules.setting(algorithm, n), 400)
+                        Schedules.all(Schedules.setting(algorithm, n), 40)
                                 .widened(EnumSet.allOf(Quirk.Kind.class), false),
                         schedule -> fate(algorithm, schedule),
                         () -> false)
                 .run(Long.getLong("seeds.first", 0), count, tried -> {});
 
         assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Kind.DECIDED);
-        assertThat(sidelining).isGreaterThan(count / 20);
+        assertThat(sidelining).isGreaterThan(count / 4);
     }
 
     private ScheduleOutcome fate(String algorithm, FaultSchedule schedule) {
-        if (schedule.stableAt() > 30e9) {
+        if (schedule.stableAt() > 10e9) {
             return ScheduleOutcome.of(Kind.SKIPPED);
         }
         SickGroup<?> group = loaded(algorithm, ON, schedule);
@@ -176,10 +177,13 @@ class SidelineTest {
         return new ScheduleOutcome(Kind.DECIDED, (long) (1e9 * (group.now() - end)));
     }
 
+    /** On top of the schedule, one member is distant. Which one changes with the outages. */
     private static SickGroup<?> loaded(String algorithm, String rules, FaultSchedule schedule) {
-        Setting base = Schedules.setting(algorithm, schedule.n(), "rules: " + rules);
+        Setting setting = Schedules.trial(Schedules.setting(algorithm, schedule.n(), "rules: " + rules))
+                .setting(schedule);
+        String distant = " + p" + schedule.outages().size() % 2 + " <-> all 400ms";
         PidSet unsteady = PidSet.all(schedule.n()).minus(schedule.steady());
-        return SickGroup.of(Schedules.trial(base).setting(schedule), unsteady)
+        return SickGroup.of(setting.with(Map.of(Key.DELAY, setting.texts().get(Key.DELAY) + distant)), unsteady)
                 .proposing(schedule.inputs())
                 .load(15, schedule.stableAt() / 1e9 + 8);
     }

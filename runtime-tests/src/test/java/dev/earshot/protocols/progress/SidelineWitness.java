@@ -57,11 +57,12 @@ public enum SidelineWitness {
                     .isEmpty();
         }
     },
-    /** Once p1 has crashed, p0 coordinates again. Passing through its phase would cost a further round trip. */
+    /** As soon as p1 is suspected, p0 coordinates again. Passing through its phase would cost a further round trip. */
     NEEDED_AGAIN {
         @Override
         boolean passesUnder(String rules) {
-            return latency(group(rules, "Paxos", 4, P0, "delay: 2ms + p0 <-> all 300ms", "crash: p1@6s"), 20) < 0.35;
+            SickGroup<?> group = group(rules, "Paxos", 4, P0, "delay: 2ms + p0 <-> all 300ms", "crash: p1@6s");
+            return group.load(20, 12).latency(7.4, 8) < 0.35;
         }
     },
     COMMIT_WITH_A_DISTANT_VOTER {
