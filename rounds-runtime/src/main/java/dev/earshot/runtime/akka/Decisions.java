@@ -5,6 +5,7 @@ import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
@@ -23,6 +24,7 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     private final Results results;
     private final Optional<RunRecord> record;
     private final Set<RuntimeRule> help;
+    private final PidSet sidelined;
 
     /**
      * The outcome at one process.
@@ -41,11 +43,13 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     Decisions(long instance, Results results, Optional<RunRecord> record) {
-        this(instance, results, record, Set.of());
+        this(instance, results, record, Set.of(), PidSet.empty());
     }
 
-    private Decisions(long instance, Results results, Optional<RunRecord> record, Set<RuntimeRule> help) {
+    private Decisions(
+            long instance, Results results, Optional<RunRecord> record, Set<RuntimeRule> help, PidSet sidelined) {
         this.help = help;
+        this.sidelined = sidelined;
         this.instance = instance;
         this.results = results;
         this.record = record;
@@ -137,13 +141,24 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     /**
+     * The members that some process sidelined. They are known only of a recorded instance.
+     *
+     * @hidden
+     */
+    @Internal
+    public PidSet sidelined() {
+        return sidelined;
+    }
+
+    /**
      * The same outcomes, with what the recorder has seen.
      *
      * @hidden
      */
     @Internal
     public Decisions<O> recordedBy(Recorder<?> recorder) {
-        return new Decisions<>(instance, results, Optional.of(recorder.record()), recorder.help());
+        return new Decisions<>(
+                instance, results, Optional.of(recorder.record()), recorder.help(), recorder.sidelined());
     }
 
     @Override

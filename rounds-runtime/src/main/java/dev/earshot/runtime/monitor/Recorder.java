@@ -36,6 +36,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     private final List<Line> lines = new ArrayList<>();
 
     private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
+    private PidSet sidelined = PidSet.empty();
 
     private static final class Line {
         final List<RunRecord.Closed> rounds = new ArrayList<>();
@@ -145,6 +146,27 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     @Internal
     public synchronized Set<RuntimeRule> help() {
         return help.isEmpty() ? Set.of() : Set.copyOf(help);
+    }
+
+    /**
+     * Notes the members.
+     *
+     * @hidden
+     */
+    @Internal
+    @Override
+    public synchronized void sidelines(Pid p, PidSet members) {
+        sidelined = sidelined.or(members);
+    }
+
+    /**
+     * The members that some process has sidelined.
+     *
+     * @hidden
+     */
+    @Internal
+    public synchronized PidSet sidelined() {
+        return sidelined;
     }
 
     @Override

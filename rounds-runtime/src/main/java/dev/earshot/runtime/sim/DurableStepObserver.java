@@ -101,6 +101,13 @@ final class DurableStepObserver<P extends RoundProcess<?, ?>> implements RunObse
     }
 
     @Override
+    public void sidelines(Pid p, PidSet members) {
+        if (observer != null) {
+            observer.sidelines(p, members);
+        }
+    }
+
+    @Override
     public void failed(Pid p, int round, PidSet heardOf, ProcessFailure failure) {
         pass(p, to -> to.failed(p, round, heardOf, failure));
     }

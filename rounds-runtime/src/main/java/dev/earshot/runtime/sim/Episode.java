@@ -144,6 +144,16 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
         return Collections.unmodifiableSet(help);
     }
 
+    /**
+     * The members that some process has {@linkplain RunObserver#sidelines sidelined}.
+     *
+     * @hidden
+     */
+    @Internal
+    public PidSet sidelined() {
+        return recorder.sidelined();
+    }
+
     /** What the code of a round threw, if some did. */
     public Optional<ProcessFailure> failure() {
         return Optional.ofNullable(failure);
