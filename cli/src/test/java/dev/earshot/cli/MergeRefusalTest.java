@@ -126,9 +126,9 @@ class MergeRefusalTest {
                         "'" + FIRST + "' was made with content of \\S+OneThirdRule a{12}, and here is content of"
                                 + " \\S+OneThirdRule [0-9a-f]{12}; merge with the release, classes and files that made the shards");
 
-        rewriteBoth(text -> text.replace("earshot-shard/4", "earshot-shard/5"));
+        rewriteBoth(text -> text.replace("earshot-shard/5", "earshot-shard/6"));
         assertThat(refusal("merge o"))
-                .isEqualTo("'" + FIRST + "' has the format earshot-shard/5, and this Earshot reads earshot-shard/4; use"
+                .isEqualTo("'" + FIRST + "' has the format earshot-shard/6, and this Earshot reads earshot-shard/5; use"
                         + " the Earshot that wrote it");
     }
 
@@ -161,7 +161,7 @@ class MergeRefusalTest {
                 .isEqualTo("line 2 does not match its checksum");
         assertThat(damage(text -> text.replaceFirst("(?m)^runs\t.*\n", ""))).endsWith(" does not match its checksum");
         assertThat(damage(text -> text + text)).endsWith(" comes after its last line");
-        assertThat(damage(text -> "cell,repetition\n")).isEqualTo("it does not begin with earshot-shard/4");
+        assertThat(damage(text -> "cell,repetition\n")).isEqualTo("it does not begin with earshot-shard/5");
     }
 
     @Test

@@ -105,9 +105,9 @@ class ToldResultsTest {
 
         assertThat(answer.at("/result/told").asInt()).isEqualTo(6);
         assertThat(answer.at("/simulate/origins"))
-                .hasToString(
-                        "{\"computed\":{\"results\":2,\"processes\":[\"p0\"]},"
-                                + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]},\"fell_back\":0,\"overridden\":0}");
+                .hasToString("{\"computed\":{\"results\":2,\"processes\":[\"p0\"]},"
+                        + "\"told\":{\"results\":6,\"processes\":[\"p1\",\"p2\",\"p3\"]},\"fell_back\":0,\"overridden\":0,"
+                        + "\"sidelined\":{\"instances\":0,\"processes\":[]}}");
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.earshot.experiments.report.Criterion;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
+import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.report.UnsafeProtocols;
@@ -265,10 +266,10 @@ final class CompareCommand extends Question {
     }
 
     private static Stream<String> help(String side, ResultOrigins origins, boolean wins) {
-        return RuntimeHelp.warning("the " + side, origins)
+        Optional<String> sentence = RuntimeHelp.warning("the " + side, origins)
                 .filter(any -> wins)
-                .or(() -> RuntimeHelp.sentence("the " + side, origins))
-                .stream();
+                .or(() -> RuntimeHelp.sentence("the " + side, origins));
+        return Stream.concat(sentence.stream(), SidelinedLines.of(origins, "the " + side).stream());
     }
 
     private static String name(Criterion criterion) {

@@ -11,6 +11,7 @@ import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.report.UnsafeProtocols;
@@ -87,7 +88,9 @@ final class TuneAnswer {
         ResultOrigins all = result.points().values().stream()
                 .map(SettingSummary::origins)
                 .reduce(ResultOrigins.NONE, ResultOrigins::plus);
-        List<String> lines = new ArrayList<>(RuntimeHelp.lines(all));
+        List<String> sidelined = SidelinedLines.ofSettings(
+                result.points().entrySet(), point -> point.getValue().origins(), point -> range.text(point.getKey()));
+        List<String> lines = new ArrayList<>(RuntimeHelp.lines(all, sidelined));
         RuntimeHelp.legend(result.points().values()).ifPresent(lines::add);
         result.winner()
                 .flatMap(winner -> RuntimeHelp.warning(

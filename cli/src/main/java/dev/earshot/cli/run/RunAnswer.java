@@ -8,6 +8,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.report.RuntimeHelp;
+import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.core.Cause;
@@ -195,6 +196,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
     private List<String> help() {
         List<String> lines = new ArrayList<>();
         lines.addAll(RuntimeHelp.timeoutLines(tally.origins()));
+        SidelinedLines.of(tally.origins()).ifPresent(lines::add);
         ToldResults.count(tally.origins()).ifPresent(lines::add);
         if (tally.remembered() > 0) {
             lines.add("told: unknown for " + Words.count(tally.remembered(), "result")
@@ -273,6 +275,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             // a client does not see the timers of members
             origins.remove("fell_back");
             origins.remove("overridden");
+            origins.remove("sidelined");
         }
         data.put("origins", origins);
         data.put("remembered", tally.remembered());

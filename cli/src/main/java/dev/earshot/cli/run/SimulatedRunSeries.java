@@ -33,6 +33,9 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     /** From this version on, the origins count the overridden instances. */
     private static final int WITH_OVERRIDES = 4;
 
+    /** From this version on, the origins say who was sidelined. Before it, nobody was. */
+    private static final int WITH_SIDELINED = 5;
+
     /** A stretch ends early once its decided values have this many characters, since it is one line of a file. */
     private static final int MOST_CHARACTERS = 100_000;
 
@@ -147,7 +150,10 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
         if (version < WITH_ORIGINS) {
             return List.of();
         }
-        return version < WITH_OVERRIDES ? ResultOriginsColumns.WITHOUT_OVERRIDES : ResultOriginsColumns.NAMES;
+        if (version < WITH_OVERRIDES) {
+            return ResultOriginsColumns.WITHOUT_OVERRIDES;
+        }
+        return version < WITH_SIDELINED ? ResultOriginsColumns.WITHOUT_SIDELINED : ResultOriginsColumns.NAMES;
     }
 
     /** The origins of a run that adds nothing to the counts that this version has. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * @param fellBack how many of the instances fell back to timed rounds, at some process
  * @param overridden in how many of the instances some process did not wait as its policy said; these include the
  *     instances that fell back
+ * @param sidelined which members were sidelined, and in how many of the overridden instances
  * @param runsWithoutOverrides how many runs are missing from {@code overridden}; these include the uncounted runs
  * @param uncountedRuns how many runs are missing from these figures, because the release that stored them kept none, or an
  *     instance left no record
@@ -34,18 +35,20 @@ public record ResultOrigins(
         PidSet toldTo,
         long fellBack,
         long overridden,
+        SidelinedCount sidelined,
         long runsWithoutOverrides,
         long uncountedRuns) {
     /** Of no results. */
-    public static final ResultOrigins NONE = new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, 0, 0);
+    public static final ResultOrigins NONE =
+            new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, SidelinedCount.NONE, 0, 0);
 
     /** Of one run that does not say where its results came from. */
     public static final ResultOrigins UNCOUNTED_RUN =
-            new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, 1, 1);
+            new ResultOrigins(0, 0, PidSet.empty(), PidSet.empty(), 0, 0, SidelinedCount.NONE, 1, 1);
 
     /** Those of a simulated instance so far. */
     public static ResultOrigins of(Episode<?> episode) {
-        ResultOrigins origins = NONE.withHelp(episode.help());
+        ResultOrigins origins = NONE.withHelp(episode.help()).withSidelined(episode.sidelined());
         for (Pid p : PidSet.all(episode.inputs().size())) {
             Optional<Episode.Result> result = episode.result(p.index());
             if (result.isPresent()) {
@@ -57,7 +60,7 @@ public record ResultOrigins(
 
     /** Those of an instance in real time, without the results of {@linkplain #ofUnknownOrigin unknown origin}. */
     public static ResultOrigins of(Decisions<?> decisions) {
-        ResultOrigins origins = NONE.withHelp(decisions.help());
+        ResultOrigins origins = NONE.withHelp(decisions.help()).withSidelined(decisions.sidelined());
         for (Pid p : PidSet.all(decisions.outcomes().size()).minus(ofUnknownOrigin(decisions))) {
             if (decisions.of(p).value().isPresent()) {
                 origins = hasComputed(decisions, p) ? origins.withComputed(p) : origins.withTold(p);
@@ -68,7 +71,7 @@ public record ResultOrigins(
 
     /** Those of an instance in real time that was under way when its group stopped. */
     public static ResultOrigins of(UnfinishedRun run) {
-        ResultOrigins origins = NONE.withHelp(run.help());
+        ResultOrigins origins = NONE.withHelp(run.help()).withSidelined(run.sidelined());
         for (Pid p : PidSet.all(run.record().n())) {
             RunRecord.OfProcess process = run.record().processes().get(p.index());
             if (process.output().isPresent()) {
@@ -117,6 +120,7 @@ public record ResultOrigins(
                 toldTo,
                 fellBack,
                 overridden,
+                sidelined,
                 runsWithoutOverrides,
                 uncountedRuns);
     }
@@ -130,6 +134,7 @@ public record ResultOrigins(
                 toldTo.with(p),
                 fellBack,
                 overridden,
+                sidelined,
                 runsWithoutOverrides,
                 uncountedRuns);
     }
@@ -141,12 +146,30 @@ public record ResultOrigins(
         }
         long fallbacks = fellBack + (rules.contains(RuntimeRule.FALLBACK) ? 1 : 0);
         return new ResultOrigins(
-                computed, told, computedBy, toldTo, fallbacks, overridden + 1, runsWithoutOverrides, uncountedRuns);
+                computed,
+                told,
+                computedBy,
+                toldTo,
+                fallbacks,
+                overridden + 1,
+                sidelined,
+                runsWithoutOverrides,
+                uncountedRuns);
+    }
+
+    /** With a further instance, which sidelined these members. It is {@linkplain #withHelp counted as help} separately. */
+    public ResultOrigins withSidelined(PidSet members) {
+        if (members.isEmpty()) {
+            return this;
+        }
+        SidelinedCount sum = sidelined.plus(new SidelinedCount(members, 1));
+        return new ResultOrigins(
+                computed, told, computedBy, toldTo, fellBack, overridden, sum, runsWithoutOverrides, uncountedRuns);
     }
 
     /** Those of one run, as release 0.7.0 stored them. */
     public ResultOrigins withoutOverrides() {
-        return new ResultOrigins(computed, told, computedBy, toldTo, fellBack, 0, 1, uncountedRuns);
+        return new ResultOrigins(computed, told, computedBy, toldTo, fellBack, 0, sidelined, 1, uncountedRuns);
     }
 
     /** Whether these are the figures of a stored run, as far as it has them. */
@@ -173,6 +196,7 @@ public record ResultOrigins(
                 toldTo.or(other.toldTo),
                 fellBack + other.fellBack,
                 overridden + other.overridden,
+                sidelined.plus(other.sidelined),
                 runsWithoutOverrides + other.runsWithoutOverrides,
                 uncountedRuns + other.uncountedRuns);
     }

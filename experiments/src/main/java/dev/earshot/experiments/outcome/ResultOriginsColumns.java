@@ -13,8 +13,18 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ResultOriginsColumns {
     /** The names of the columns. */
-    public static final List<String> NAMES =
-            List.of("computed", "told", "computed_by", "told_to", "fell_back", "overridden");
+    public static final List<String> NAMES = List.of(
+            "computed",
+            "told",
+            "computed_by",
+            "told_to",
+            "fell_back",
+            "overridden",
+            "sidelined",
+            "sidelined_processes");
+
+    /** The columns that release 0.8.0 stored. Its runs sidelined nobody, as did those of every earlier release. */
+    public static final List<String> WITHOUT_SIDELINED = NAMES.subList(0, NAMES.indexOf("sidelined"));
 
     /** The columns that release 0.7.0 stored. */
     public static final List<String> WITHOUT_OVERRIDES = NAMES.subList(0, NAMES.indexOf("overridden"));
@@ -35,17 +45,19 @@ public final class ResultOriginsColumns {
                         ranges(origins.computedBy()),
                         ranges(origins.toldTo()),
                         Long.toString(origins.fellBack()),
-                        origins.countsOverrides() ? Long.toString(origins.overridden()) : "")
+                        origins.countsOverrides() ? Long.toString(origins.overridden()) : "",
+                        Long.toString(origins.sidelined().instances()),
+                        ranges(origins.sidelined().members()))
                 : UNCOUNTED;
     }
 
     /**
-     * Reads the {@link #texts}, or those {@link #WITHOUT_OVERRIDES}.
+     * Reads the {@link #texts}, or those {@link #WITHOUT_SIDELINED} or {@link #WITHOUT_OVERRIDES}.
      *
      * @throws NumberFormatException if a text does not fit its column
      */
     public static ResultOrigins parse(List<String> texts) {
-        String overridden = texts.size() > WITHOUT_OVERRIDES.size() ? texts.get(5) : "";
+        String overridden = textOrEmpty(texts, 5);
         return texts.stream().allMatch(String::isEmpty)
                 ? ResultOrigins.UNCOUNTED_RUN
                 : new ResultOrigins(
@@ -55,8 +67,19 @@ public final class ResultOriginsColumns {
                         processes(texts.get(3)),
                         count(texts.get(4)),
                         overridden.isEmpty() ? 0 : count(overridden),
+                        sidelined(textOrEmpty(texts, 6), textOrEmpty(texts, 7)),
                         overridden.isEmpty() ? 1 : 0,
                         0);
+    }
+
+    private static String textOrEmpty(List<String> texts, int column) {
+        return column < texts.size() ? texts.get(column) : "";
+    }
+
+    private static SidelinedCount sidelined(String instances, String members) {
+        return instances.isEmpty() && members.isEmpty()
+                ? SidelinedCount.NONE
+                : new SidelinedCount(processes(members), count(instances));
     }
 
     private static long count(String text) {

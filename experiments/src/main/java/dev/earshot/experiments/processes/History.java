@@ -49,6 +49,8 @@ final class History<P extends RoundProcess<?, ?>> {
 
     private record Helped(RuntimeRule rule) implements Event {}
 
+    private record Sidelined(PidSet members) implements Event {}
+
     private record Ended(End reason) implements Event {}
 
     private static final Codec<Event> EVENTS = Codec.of(Event.class);
@@ -104,6 +106,11 @@ final class History<P extends RoundProcess<?, ?>> {
             @Override
             public void helped(Pid p, RuntimeRule rule) {
                 add(instance, new Helped(rule), null, null);
+            }
+
+            @Override
+            public void sidelines(Pid p, PidSet members) {
+                add(instance, new Sidelined(members), null, null);
             }
 
             @Override
@@ -195,6 +202,8 @@ final class History<P extends RoundProcess<?, ?>> {
             observer.output(p, it.round(), outputs.read(in));
         } else if (event instanceof Helped it) {
             observer.helped(p, it.rule());
+        } else if (event instanceof Sidelined it) {
+            observer.sidelines(p, it.members());
         } else if (event instanceof Failed it) {
             observer.failed(p, it.round(), it.heardOf(), ProcessFailure.reported(it.message(), it.inLockstep()));
         } else {

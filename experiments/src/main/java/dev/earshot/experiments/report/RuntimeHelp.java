@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** What reports say of the runtime's help: overridden timeouts and {@link ToldResults}. Without help they say nothing. */
+/**
+ * What reports say of the runtime's help: overridden timeouts, {@link SidelinedLines} and {@link ToldResults}.
+ * Without help they say nothing.
+ */
 @NullMarked
 public final class RuntimeHelp {
     private static final String REMEDY = "; to measure it without help, use --set rules=plain";
@@ -19,7 +22,13 @@ public final class RuntimeHelp {
 
     /** The lines on all kinds of help. */
     public static List<String> lines(ResultOrigins origins) {
-        return Stream.concat(timeoutLines(origins).stream(), ToldResults.lines(origins).stream())
+        return lines(origins, SidelinedLines.of(origins).stream().toList());
+    }
+
+    /** The same for the sum of several settings, with these {@linkplain SidelinedLines#ofSettings lines on sidelining}. */
+    public static List<String> lines(ResultOrigins origins, List<String> sidelined) {
+        return Stream.of(timeoutLines(origins), sidelined, ToldResults.lines(origins))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -119,6 +128,9 @@ public final class RuntimeHelp {
         keys.putAll(ToldResults.resultKeys(origins));
         if (origins.overridden() > 0 && origins.countsOverrides()) {
             keys.put("overridden", origins.overridden());
+        }
+        if (!origins.sidelined().isEmpty()) {
+            keys.put("sidelined", origins.sidelined().instances());
         }
         return keys;
     }

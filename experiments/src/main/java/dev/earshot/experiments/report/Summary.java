@@ -135,9 +135,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         Map<PidSet, List<String>> labels = new LinkedHashMap<>();
         for (SettingSummary setting : settings) {
             labels.computeIfAbsent(setting.origins().onlyTold(), processes -> new ArrayList<>())
-                    .add("(" + Plots.label(setting, experiment.varied()) + ")");
+                    .add(label(setting));
         }
         List<String> lines = new ArrayList<>(RuntimeHelp.timeoutLines(origins()));
+        lines.addAll(SidelinedLines.ofSettings(settings, SettingSummary::origins, this::label));
         ToldResults.count(origins()).ifPresent(lines::add);
         labels.forEach((processes, some) -> {
             String where =
@@ -146,6 +147,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         });
         RuntimeHelp.legend(settings).ifPresent(lines::add);
         return lines;
+    }
+
+    private String label(SettingSummary setting) {
+        return "(" + Plots.label(setting, experiment.varied()) + ")";
     }
 
     /** All of it as data: maps, lists, strings, numbers and null; infinite values become null. */

@@ -96,18 +96,24 @@ public final class ToldResults {
             return null;
         }
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put("computed", counted(origins.computed(), origins.computedBy()));
-        data.put("told", counted(origins.told(), origins.toldTo()));
+        data.put("computed", counted("results", origins.computed(), origins.computedBy()));
+        data.put("told", counted("results", origins.told(), origins.toldTo()));
         data.put("fell_back", origins.fellBack());
         if (origins.countsOverrides()) {
             data.put("overridden", origins.overridden());
         }
+        data.put(
+                "sidelined",
+                counted(
+                        "instances",
+                        origins.sidelined().instances(),
+                        origins.sidelined().members()));
         return data;
     }
 
-    private static Map<String, Object> counted(long results, PidSet processes) {
+    private static Map<String, Object> counted(String unit, long count, PidSet processes) {
         Map<String, Object> data = new LinkedHashMap<>();
-        data.put("results", results);
+        data.put(unit, count);
         data.put("processes", processes.stream().map(Pid::toString).toList());
         return data;
     }

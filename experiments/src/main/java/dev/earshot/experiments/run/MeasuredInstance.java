@@ -156,7 +156,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         } else {
             totals.undecided(number, proposed, first, change);
         }
-        totals.results(origins.withHelp(counts.help()));
+        totals.results(origins.withHelp(counts.help()).withSidelined(counts.sidelined()));
         if (watch == null) {
             totals.counted(counts);
         } else {

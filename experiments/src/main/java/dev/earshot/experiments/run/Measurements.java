@@ -29,6 +29,9 @@ public final class Measurements {
     /** The place of the fallbacks, with which the columns of 0.7.0 end. */
     static final int FELL_BACK_AT = SERIES_AT + ResultOriginsColumns.WITHOUT_OVERRIDES.size();
 
+    /** The place of the overridden instances, with which the columns of 0.8.0 end. */
+    static final int OVERRIDDEN_AT = SERIES_AT + ResultOriginsColumns.WITHOUT_SIDELINED.size();
+
     /** The names under which they are stored. */
     public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES);
 
@@ -68,8 +71,7 @@ public final class Measurements {
         }
         if (columns.containsAll(ResultOriginsColumns.WITHOUT_OVERRIDES)) {
             measured.origins = ResultOriginsColumns.parse(ResultOriginsColumns.NAMES.stream()
-                    .filter(columns::contains)
-                    .map(name -> texts.get(columns.indexOf(name)))
+                    .map(name -> columns.contains(name) ? texts.get(columns.indexOf(name)) : "")
                     .toList());
         }
         return measured;
@@ -103,8 +105,14 @@ public final class Measurements {
         return List.copyOf(texts);
     }
 
-    /** The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. */
+    /**
+     * The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. Layout 5 says all there is to say of a run
+     * that sidelined nobody.
+     */
     int layout() {
+        if (origins.isComplete() && !origins.sidelined().isEmpty()) {
+            return 6;
+        }
         if (origins.isComplete()) {
             return origins.countsOverrides() ? 5 : 4;
         }

@@ -17,6 +17,7 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     private final int[] executed;
     private long heard;
     private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
+    private PidSet sidelined = PidSet.empty();
 
     RoundCounts(int n) {
         this.executed = new int[n];
@@ -49,6 +50,16 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     /** The rules that have overridden the policy of some process. */
     Set<RuntimeRule> help() {
         return help;
+    }
+
+    @Override
+    public void sidelines(Pid p, PidSet members) {
+        sidelined = sidelined.or(members);
+    }
+
+    /** The members that some process has sidelined. */
+    PidSet sidelined() {
+        return sidelined;
     }
 
     /** How many rounds the process has executed so far. */

@@ -66,6 +66,7 @@ class ResultOriginsTest {
                 origins = random.nextBoolean() ? origins.withComputed(p) : origins.withTold(p);
                 origins = random.nextInt(10) == 0 ? origins.withHelp(Set.of(RuntimeRule.FALLBACK)) : origins;
                 origins = random.nextInt(10) == 0 ? origins.withHelp(Set.of(RuntimeRule.MEMORY)) : origins;
+                origins = random.nextInt(10) == 0 ? origins.withSidelined(PidSet.of(p)) : origins;
             }
 
             assertThat(ResultOriginsColumns.parse(ResultOriginsColumns.texts(origins)))
@@ -87,6 +88,9 @@ class ResultOriginsTest {
                 "1,0,0-2000000000,,0",
                 "1,0,0,,-1",
                 "1,0,0,,0,-1",
+                "1,0,0,,0,1,-1,0",
+                "1,0,0,,0,1,,0",
+                "1,0,0,,0,1,1,p0",
                 ",,,,,1",
                 "1,0,0,,"
             })
@@ -102,5 +106,17 @@ class ResultOriginsTest {
         assertThat(Stream.of("1,0,0,,0,1", "1,0,0,,0,", "1,0,0,,0", ",,,,", "1,0,0,,0,0", "1,0,0,,1"))
                 .map(texts -> made.repeats(ResultOriginsColumns.parse(List.of(texts.split(",", -1)))))
                 .containsExactly(true, true, true, true, false, false);
+    }
+
+    @Test
+    void a_run_that_was_stored_without_the_columns_sidelined_nobody() {
+        ResultOrigins made = ResultOrigins.NONE
+                .withComputed(P0)
+                .withHelp(Set.of(RuntimeRule.SIDELINE))
+                .withSidelined(PidSet.of(P1));
+
+        assertThat(Stream.of("1,0,0,,0,1,1,1", "1,0,0,,0,1,1,2", "1,0,0,,0,1,0,", "1,0,0,,0,1"))
+                .map(texts -> made.repeats(ResultOriginsColumns.parse(List.of(texts.split(",", -1)))))
+                .containsExactly(true, false, false, false);
     }
 }

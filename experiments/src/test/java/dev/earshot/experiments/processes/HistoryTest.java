@@ -3,10 +3,14 @@ package dev.earshot.experiments.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.experiments.outcome.ResultOrigins;
+import dev.earshot.experiments.outcome.SidelinedCount;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Recorder;
+import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
@@ -72,6 +76,24 @@ class HistoryTest {
 
         assertThatThrownBy(() -> ProcessGroup.recorded(1, Optional.of(told), recoveredWith(7)))
                 .hasMessageStartingWith("p0 told a result that is not in the record");
+    }
+
+    @Test
+    void the_members_that_a_process_sidelined_reach_the_decisions_and_an_unfinished_run() throws IOException {
+        PidSet late = PidSet.of(Pid.of(2));
+        History<ToyLastVoting<Integer>> history = new History<>(PROTOCOL);
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        history.observer(1).sidelines(P0, late);
+        history.write(Traffic.NONE, file);
+        Recorder<ToyLastVoting<Integer>> recorder = recoveredWith(7);
+
+        history.read(Files.write(folder.resolve("later"), file.toByteArray()), P0, 1, instance -> recorder);
+
+        Decisions<Object> decisions = Decisions.of(1, List.of(Decisions.Outcome.none()), Optional.empty());
+        SidelinedCount once = new SidelinedCount(late, 1);
+        assertThat(ResultOrigins.of(decisions.recordedBy(recorder)).sidelined()).isEqualTo(once);
+        assertThat(ResultOrigins.of(new UnfinishedRun("stopped", recorder)).sidelined())
+                .isEqualTo(once);
     }
 
     @Test
