@@ -1,0 +1,12 @@
+# p0 coordinates the first phase of each instance, and is 300 ms away from the others.
+experiment: sick-member
+protocol: LastVoting
+n: 3
+delay: 2ms + p0 <-> all 300ms
+load: rate(20/s)
+end: majority
+suspect-after: 1s
+rules: [0.8, 0.8 + sideline]
+duration: 20s
+warm-up: 5s
+repetitions: 3
