@@ -57,6 +57,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final HelpNotices help;
     private final RoundOrder order;
     private final CoordinatorLookup coordinators;
+    /** Null unless late members are sidelined. */
     private final SidelinedMembers sidelined;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
@@ -115,7 +116,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.help = new HelpNotices(effects);
         this.timer = new RoundTimer(this, context, timing, help);
         this.coordinators = new CoordinatorLookup(context, host, order);
-        this.sidelined = new SidelinedMembers(this, context, help);
+        this.sidelined = context.sidelining == null ? null : new SidelinedMembers(this, context, help);
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -137,7 +138,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timer.clear();
         announce = false;
         coordinators.clear();
-        sidelined.clear();
+        if (sidelined != null) {
+            sidelined.clear();
+        }
         pacing = null;
         pace = null;
         swift = null;
@@ -212,7 +215,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (isDormant) {
             hold();
         } else {
-            sidelined.update();
+            noteSidelined();
         }
     }
 
@@ -406,7 +409,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void follow(int from, int round, boolean isSudden) {
         if (isSudden) {
             // it may have known sooner
-            sidelined.update();
+            noteSidelined();
         }
         AttemptClock attempt = timer.attempt();
         boolean isEarly = isSudden && !timing.hasExpired() && attempt.elapsed(now) < attempt.firstTimeout();
@@ -461,14 +464,14 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void endDormancy() {
         if (isDormant) {
             isDormant = false;
-            sidelined.update();
+            noteSidelined();
             send(true);
         }
     }
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        if (leavesSidelinedPhase() || timer.putsOffTimeout()) {
+        if ((sidelined != null && leavesSidelinedPhase()) || timer.putsOffTimeout()) {
             return;
         }
         if (pacing != null && pacing.timer != SynchroniserAdapter.NEVER) {
@@ -593,7 +596,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             end(End.ALL_DONE);
             return true;
         }
-        if (sidelined.areAllThatWork() && mayLeaveOthers()) {
+        if (sidelined != null && sidelined.areAllThatWork() && mayLeaveOthers()) {
             end(End.LINGERED);
             return true;
         }
@@ -613,6 +616,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void noteSuspects() {
         suspects = !effects.suspected().isEmpty();
+    }
+
+    private void noteSidelined() {
+        if (sidelined != null) {
+            sidelined.update();
+        }
     }
 
     /** Other processes are suspected than before, or the floor has fallen. */
@@ -717,7 +726,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (own != null && (context.script == null || context.script.hearsItself(round))) {
             inbox.put(context.self.index(), own);
         }
-        if (toOthers && !sidelined.coordinate()) {
+        if (toOthers && (sidelined == null || !sidelined.coordinate())) {
             outbound.transmit(effects, afterwards.progress(round));
             if (announce && context.n > 1 && (isSynchronous() || isUnheardBySome())) {
                 effects.presence(round, afterwards.progress(round));
@@ -736,7 +745,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
             boolean isInVain = cause == null && suspects && waitsInVain();
-            if (cause == null && !isInVain && !sidelined.coordinate() && !sidelined.areAllThatIsMissing(inbox)) {
+            if (cause == null && !isInVain && (sidelined == null || !sidelined.holdUp(inbox))) {
                 break;
             }
             if (left-- == 0 || (cause == Cause.ENOUGH || isEarly(cause)) && quickLeft-- == 0) {
@@ -909,7 +918,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         running = NONE;
         if (present) {
-            sidelined.noteDuration(now - startedAt);
+            if (sidelined != null) {
+                sidelined.noteDuration(now - startedAt);
+            }
             timer.decided();
             if (context.memory != null && !hasFallenBack()) {
                 context.memory.decidedQuickly();

@@ -40,7 +40,7 @@ final class SidelinedMembers {
 
     /** Adds those that are sidelined now. */
     void update() {
-        if (context.sidelining != null && !context.sidelining.sidelined().isSubsetOf(members)) {
+        if (!context.sidelining.sidelined().isSubsetOf(members)) {
             members = members.or(context.sidelining.sidelined());
             help.report(RuntimeRule.SIDELINE);
             rounds.effects.sidelines(members);
@@ -49,9 +49,7 @@ final class SidelinedMembers {
 
     /** The instance has timed out or decided, after running for so many nanoseconds. */
     void noteDuration(long nanos) {
-        if (context.sidelining != null) {
-            context.sidelining.waited(nanos);
-        }
+        context.sidelining.waited(nanos);
     }
 
     /**
@@ -64,6 +62,11 @@ final class SidelinedMembers {
                 && !rounds.afterwards.isQuiet()
                 && !rounds.hasFallenBack()
                 && context.suspicion.applies(members.or(rounds.effects.suspected()));
+    }
+
+    /** Whether the current round waits only because of them, and so may close. */
+    boolean holdUp(Inbox inbox) {
+        return coordinate() || areAllThatIsMissing(inbox);
     }
 
     /** Whether one of them coordinates the current round, which then sends nothing and closes at once. */
@@ -81,7 +84,7 @@ final class SidelinedMembers {
     }
 
     /** Whether the round lacks only them, and has heard more than two thirds, which OneThirdRule needs. */
-    boolean areAllThatIsMissing(Inbox inbox) {
+    private boolean areAllThatIsMissing(Inbox inbox) {
         return apply()
                 && 3 * inbox.size() > 2 * context.n
                 && inbox.heard().or(members).or(rounds.effects.suspected()).size() == context.n;

@@ -5,9 +5,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.progress.LatenessReport;
 import dev.earshot.runtime.progress.PaceReport;
-import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -47,10 +45,6 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Lingering<P> done = new Lingering<>();
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
-
-    private final MemberOutbox.Reports reports = this::reportFor;
-    /** When the last flush began, on the clock of the process. */
-    private long flushedAt;
 
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
@@ -283,18 +277,11 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void begin(long number, Object input, Instance<P> instance) {
-        sendOverdueReports(number);
+        if (turn.sidelining != null) {
+            turn.sidelining.starting(number, turn.silent(), turn.clock(), turn.now());
+        }
         if (live.begin(number, input, instance)) {
             router.handOver(number, number);
-        }
-    }
-
-    private void sendOverdueReports(long number) {
-        if (context.sidelining() != null) {
-            PidSet peers = context.sidelining().starting(turn.silent(), turn.clock());
-            if (!peers.isEmpty()) {
-                peers.forEach(peer -> outbox.post(peer.index(), Batch.REPORT, number, 0, null, turn.now()));
-            }
         }
     }
 
@@ -312,9 +299,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
-            if (!batch.isOnlyReport()) {
-                turn.heard(from);
-            }
+            turn.heard(from, batch);
             if (turn.silent().contains(from)) {
                 suspect(turn.silent().without(Pid.of(from)), now);
             }
@@ -332,8 +317,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             live.recovery.received(from, report);
             suspectIfBuried(Pid.of(from));
             report.begun().forEach(live::begunElsewhere);
-            if (context.sidelining() != null && report.lateness() != null) {
-                context.sidelining().received(from, report.lateness(), turn.clock());
+            if (turn.sidelining != null) {
+                turn.sidelining.received(from, report, turn.clock());
             }
         }
     }
@@ -350,9 +335,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void handle(int from, byte kind, long number, int round, Object payload) {
-        if (kind != Batch.REPORT) {
-            router.handle(from, kind, number, round, payload);
-        }
+        router.handle(from, kind, number, round, payload);
     }
 
     /**
@@ -435,8 +418,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** Keeps the state, then tells the outcomes, then sends the messages. */
     public void flush() {
-        if (!environment.isSyncing()) {
-            flushedAt = turn.clock();
+        if (turn.sidelining != null && !environment.isSyncing()) {
+            turn.sidelining.flushing(turn.clock());
         }
         environment.flush(this, turn.now());
     }
@@ -448,16 +431,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     void syncAndRelease() {
         turn.sync();
         outcomes.tell();
-        outbox.flush(reports);
-    }
-
-    private PaceReport reportFor(int peer, Batch batch) {
-        PaceReport report = batch.isOnlyReport() ? null : live.recovery.reportFor(peer, turn.clock());
-        Sidelining sidelining = context.sidelining();
-        LatenessReport lateness = sidelining == null ? null : sidelining.reportFor(peer, flushedAt);
-        return lateness == null
-                ? report
-                : Objects.requireNonNullElse(report, PaceReport.EMPTY).with(lateness);
+        outbox.flush(turn.clock(), live.recovery, turn.sidelining);
     }
 
     /** The process stops at once and forgets everything, results that it has not told included. */

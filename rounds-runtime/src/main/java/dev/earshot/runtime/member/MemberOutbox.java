@@ -1,15 +1,11 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.runtime.recovery.Recovery;
 import java.util.Arrays;
 
 /** Gathers outgoing messages by destination. */
 final class MemberOutbox {
-    /** Gives the report that a batch to a peer carries; null for most. */
-    interface Reports {
-        PaceReport of(int peer, Batch batch);
-    }
-
     private final int n;
     private final MemberInterceptor<?> environment;
     private final Transport transport;
@@ -61,15 +57,17 @@ final class MemberOutbox {
         return batch;
     }
 
-    /** Gives all to the transport. */
-    void flush(Reports reports) {
+    /** Gives all to the transport, at this time on the clock of the process. The sidelining may be null. */
+    void flush(long clock, Recovery<?> recovery, MemberSidelining sidelining) {
         gathered = 0;
         for (int q = 0; q < n; q++) {
             Batch batch = outgoing[q];
             if (batch != null) {
                 outgoing[q] = null;
                 capacities[q] = Math.max(4, batch.size);
-                PaceReport report = reports.of(q, batch);
+                PaceReport report = sidelining == null
+                        ? recovery.reportFor(q, clock)
+                        : sidelining.reportFor(q, batch, recovery, clock);
                 if (report != null) {
                     batch.report = report;
                 }

@@ -56,26 +56,19 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
-        // no further rounds are run for a sidelined member: it counts as done, and is told the result if it needs them
-        boolean isOnlyTold = it.result != null && isSidelined(from) && context.tells();
-        if (it.result != null && asks(kind)) {
-            // those that remain may be too few to take the sender through further rounds
-            boolean deserted = (isOnlyTold || !it.gone.isEmpty()) && round >= machine.round();
-            if ((deserted || machine.owesResult(round, clock))
-                    && !hasAnswersQueued(from, kind, round)
-                    && context.tells()) {
-                outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
-            }
+        if (it.result != null && kind < Batch.DONE) {
+            kind = answer(it, from, kind, round);
         }
         if (kind < Batch.PRESENT) {
-            SenderStatus status = isOnlyTold ? SenderStatus.DONE : PROGRESS[kind - Batch.ROUND];
-            machine.received(from, round, status, arriving(it, from, round, payload), clock);
+            machine.received(from, round, PROGRESS[kind - Batch.ROUND], arriving(it, from, round, payload), clock);
         } else if (kind < Batch.DONE) {
-            machine.present(from, round, isOnlyTold ? SenderStatus.DONE : PROGRESS[kind - Batch.PRESENT], clock);
+            machine.present(from, round, PROGRESS[kind - Batch.PRESENT], clock);
         } else if (kind == Batch.DONE) {
             machine.peerDone(from, clock);
         } else if (kind == Batch.GONE) {
             gone(it, from);
+        } else if (kind == Batch.REPORT) {
+            return;
         } else if (it.result != null) {
             machine.peerDone(from, clock);
         } else if (context.tells()) {
@@ -84,6 +77,26 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             gone(it, from);
         }
         live.reclaimIfEnded(it);
+    }
+
+    /**
+     * Tells the result of a decided instance, if the sender needs that. Returns the kind of entry that the machine is to see: a
+     * sidelined sender counts as done, so that no further rounds are run for it.
+     */
+    private byte answer(LiveInstance<P> it, int from, byte kind, int round) {
+        boolean isOnlyTold = turn.sidelining != null && turn.sidelining.onlyTells(from);
+        if (asks(kind)) {
+            // those that remain may be too few to take the sender through further rounds
+            boolean deserted = (isOnlyTold || !it.gone.isEmpty()) && round >= it.machine.round();
+            if ((deserted || it.machine.owesResult(round, turn.clock()))
+                    && !hasAnswersQueued(from, kind, round)
+                    && context.tells()) {
+                outbox.post(from, Batch.TOLD, it.number, 0, it.result, turn.now());
+            }
+        }
+        return isOnlyTold
+                ? (byte) ((kind < Batch.PRESENT ? Batch.ROUND : Batch.PRESENT) + SenderStatus.DONE.ordinal())
+                : kind;
     }
 
     private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
@@ -112,6 +125,9 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     }
 
     private void notLive(int from, byte kind, long number, int round, Object payload) {
+        if (kind == Batch.REPORT) {
+            return;
+        }
         if (!live.used().contains(number)) {
             heardOf.accept(number);
             if (live.used().contains(number)) {
@@ -152,10 +168,6 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
                 && live.recovery.isFarBehind(from)
                 && context.protocol().spec().enforced().isEmpty()
                 && context.protocol().roundOrder().phase(round) < USUAL_PHASES;
-    }
-
-    private boolean isSidelined(int member) {
-        return context.sidelining() != null && context.sidelining().sidelined().contains(member);
     }
 
     private boolean mayTell() {

@@ -9,7 +9,6 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.recovery.Recovery;
-import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -20,10 +19,12 @@ import java.util.function.LongUnaryOperator;
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
-    private final ProcessContext<P> context;
     private final MemberInterceptor<P> environment;
     private final ModelContext site;
     private final MemberOutbox outbox;
+    /** Null unless late members are sidelined. */
+    final MemberSidelining sidelining;
+
     private final Deadlines<P> deadlines;
     private final Lingering<P> done;
     private final Outcomes<P> outcomes;
@@ -55,13 +56,13 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
-        this.context = context;
         this.heardAt = new long[n];
         Arrays.fill(heardAt, Long.MIN_VALUE);
         heardAt[self] = Long.MAX_VALUE;
         this.site = ModelContext.of(context.site());
         this.environment = environment;
         this.outbox = outbox;
+        this.sidelining = context.sidelining() == null ? null : new MemberSidelining(context, outbox);
         this.deadlines = deadlines;
         this.done = done;
         this.outcomes = outcomes;
@@ -86,12 +87,15 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     }
 
     /** A batch has come. */
-    void heard(int from) {
-        if (from >= 0 && from < n && from != self) {
+    void heard(int from, Batch batch) {
+        if (from < 0 || from >= n || from == self) {
+            return;
+        }
+        if (sidelining == null) {
             heardAt[from] = clock;
-            if (context.sidelining() != null) {
-                context.sidelining().heard(from);
-            }
+        } else if (!batch.isOnlyReport()) {
+            heardAt[from] = clock;
+            sidelining.heard(from);
         }
     }
 
@@ -220,15 +224,8 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         journal.result(current.number, round, value);
         outcomes.output(current.instance, round, value);
         done.add(current, noticeDue.applyAsLong(now));
-        relay(value);
-    }
-
-    /** Tells the result to the members that have a bad link to the coordinator, and would wait for it or time out. */
-    private void relay(Object result) {
-        Sidelining sidelining = context.sidelining();
-        PidSet members = sidelining == null ? PidSet.empty() : sidelining.relayedTo();
-        if (!members.isEmpty() && context.tells()) {
-            members.forEach(q -> outbox.post(q.index(), Batch.TOLD, current.number, 0, result, now));
+        if (sidelining != null) {
+            sidelining.decided(current.number, value, now);
         }
     }
 

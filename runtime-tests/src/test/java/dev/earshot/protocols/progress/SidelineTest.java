@@ -54,7 +54,7 @@ class SidelineTest {
                 Arguments.of("core.SidelinedMembers", "areAllThatIsMissing", false, "DISTANT_VOTER"),
                 Arguments.of("core.SidelinedMembers", "areAllThatWork", false, "DEAF_COORDINATOR"),
                 Arguments.of("core.SidelinedMembers", "apply", true, "NEEDED_AGAIN"),
-                Arguments.of("member.MessageRouter", "isSidelined", false, "FOLLOWER_WITH_ONE_PEER"),
+                Arguments.of("member.MemberSidelining", "onlyTells", false, "FOLLOWER_WITH_ONE_PEER"),
                 Arguments.of("sideline.Complaints", "needsRelay", false, "CUT_LINK"),
                 Arguments.of("sideline.LatenessDetector", "mayBeDraining", false, "BACKLOG_NEAR_THE_CAPACITY"),
                 Arguments.of("sideline.ConsensusOnInputs", "isClaimedBy", true, "COMMIT_WITH_A_DISTANT_VOTER"));
