@@ -78,7 +78,11 @@ final class FrameInbox {
         HelloTrailer trailer =
                 frame.parts().size() > 1 ? (HelloTrailer) frame.parts().get(1) : null;
         boolean wasLinked = links.isLinked(frame.from());
+        boolean isNewStart = !links.token(frame.from()).equals(hello.offered());
         if (links.hello(frame.from(), frame.token(), hello, trailer, groups.heard())) {
+            if (isNewStart) {
+                groups.restarted(frame.from());
+            }
             contacts.reports(
                     frame.from(), trailer == null || links.version(frame.from()) == 1 ? null : trailer.silent());
             groups.suspect(contacts.heard(frame.from(), now));

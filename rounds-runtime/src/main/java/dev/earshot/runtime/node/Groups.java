@@ -430,6 +430,13 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         }
     }
 
+    /** The peer has started anew. */
+    void restarted(int peer) {
+        if (context.sidelining() != null) {
+            context.sidelining().restarted(peer);
+        }
+    }
+
     /** The asker is gone. */
     void forget(Consumer<Reply> asker) {
         undecided.values().forEach(it -> it.askers.remove(asker));

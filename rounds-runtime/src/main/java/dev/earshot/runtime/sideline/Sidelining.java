@@ -29,7 +29,7 @@ public final class Sidelining {
 
         int reportsOwed;
         boolean isHeardInBeat;
-        /** Whether it has sent a report since it was last silent. */
+        /** Whether it has sent a report since it was last silent or restarted. */
         boolean takesPart;
     }
 
@@ -85,6 +85,12 @@ public final class Sidelining {
         peers[from].isHeardInBeat = true;
     }
 
+    /** The peer has started anew, perhaps under other rules. */
+    public void restarted(int peer) {
+        peers[peer].takesPart = false;
+        complaints.set(peer, PidSet.empty());
+    }
+
     /**
      * An instance begins, which may end a beat.
      *
@@ -110,7 +116,7 @@ public final class Sidelining {
     }
 
     /**
-     * Two kinds of peers are not judged. Rounds do without a silent one anyway, and it should count as soon as it is back. One
+     * Two kinds of peers are not judged. Rounds do without a suspected one anyway, and it should count as soon as it is back. One
      * that sends batches without reports follows other rules, or belongs to an earlier release.
      */
     private void judge(PidSet silent, long now) {

@@ -117,6 +117,21 @@ class SidelinedNodeTest {
     }
 
     @Test
+    void a_member_that_restarts_without_the_rule_in_a_quiet_hour_counts_again() {
+        start(with, 5);
+        moveAway(0);
+        load(5);
+        moveAway();
+        run(2_000);
+
+        group.policy = without;
+        group.start(0);
+        load(5);
+
+        assertThat(List.of(hintsOf(1), hintsOf(2))).containsOnly(List.of("-", "-", "-"));
+    }
+
+    @Test
     void a_quick_group_sends_no_report() {
         start(with, 5);
 
