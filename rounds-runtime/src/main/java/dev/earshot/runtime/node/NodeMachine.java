@@ -12,6 +12,7 @@ import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -127,6 +128,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 notices::complain);
         refuseIfWentBack();
         warnOfMissingBehaviour(blueprint.protocol.type());
+        if (context.rules().has(RuntimeRule.SIDELINE) && context.sidelining() == null) {
+            notices.warn(
+                    "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
+                            + " agreement, Consensus.validity and a termination without from(…)");
+        }
         this.invariants = new NodeAssertions(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);
         this.outbox = new FrameOutbox(n, self, blueprint.wire, links, contacts, ports, notices);

@@ -8,14 +8,16 @@ import java.lang.reflect.Method;
 /**
  * Recognises the algorithms that may do without a member. They claim that all decide the same input. So a smaller heard-of set
  * only chooses among values that some process has proposed. A commit protocol cannot claim that: it aborts if it misses a vote,
- * although all have voted yes.
+ * although all have voted yes. They also claim to decide after good rounds from any state, so a later phase can do what a
+ * skipped one would have done.
  */
 public final class ConsensusOnInputs {
     private ConsensusOnInputs() {}
 
-    /** Whether the specification claims agreement, and {@link Consensus#validity} after every round. */
+    /** Whether the specification claims agreement, a termination without {@code from}, and {@link Consensus#validity}. */
     public static boolean isClaimedBy(Spec<?> spec) {
         return spec.agreesOnOutput()
+                && spec.terminations().stream().anyMatch(it -> it.start().isEmpty())
                 && spec.claims().stream()
                         .anyMatch(claim -> claim instanceof Spec.Claim.OfPair<?> pair
                                 && (pair.kind() == Spec.Claim.Kind.INVARIANT || pair.kind() == Spec.Claim.Kind.PROPERTY)

@@ -132,6 +132,17 @@ class SidelinedNodeTest {
     }
 
     @Test
+    void a_member_warns_if_the_rule_does_not_apply() {
+        start(Policies.withRules(without, "0.7 + sideline"), 5);
+
+        assertThat(group.notices)
+                .filteredOn(it -> it.contains("sidelines nobody"))
+                .singleElement()
+                .asString()
+                .contains("p0");
+    }
+
+    @Test
     void a_quick_group_sends_no_report() {
         start(with, 5);
 

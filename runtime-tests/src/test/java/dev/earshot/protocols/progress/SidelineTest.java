@@ -13,9 +13,12 @@ import dev.earshot.experiments.stall.ScheduleOutcome.Kind;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.experiments.stall.WorstScheduleSearch.Found;
 import dev.earshot.protocols.Catalog;
+import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.sideline.ConsensusOnInputs;
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -76,6 +79,7 @@ class SidelineTest {
         "LastVoting, true",
         "Paxos, true",
         "OneThirdRule, true",
+        "ShortLastVoting, true",
         "ConsensusCommit, false",
         "TwoPhaseCommit, false",
         "ThreePhaseCommit, false",
@@ -87,6 +91,21 @@ class SidelineTest {
         assertThat(ConsensusOnInputs.isClaimedBy(
                         Catalog.find(algorithm).orElseThrow().load(5, Map.of()).spec()))
                 .isEqualTo(may);
+    }
+
+    @Test
+    void an_algorithm_that_may_need_its_first_phase_may_not() {
+        Protocol<LastVoting<Integer>> oneBallot = Protocol.of(LastVoting<Integer>::new, spec -> {
+            Consensus.claim(spec, p -> 0);
+            spec.termination("the first phase decides")
+                    .from("it begins", g -> g.phase() == 0)
+                    .then()
+                    .then()
+                    .then()
+                    .then("all have decided", Consensus.allDecided());
+        });
+
+        assertThat(ConsensusOnInputs.isClaimedBy(oneBallot.spec())).isFalse();
     }
 
     @ParameterizedTest
@@ -137,7 +156,7 @@ class SidelineTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @CsvSource({"LastVoting, 3", "LastVoting, 5", "Paxos, 4", "OneThirdRule, 4", "ChandraToueg, 5"})
+    @CsvSource({"LastVoting, 3", "LastVoting, 5", "Paxos, 4", "OneThirdRule, 4", "ShortLastVoting, 5"})
     void nor_do_many(String algorithm, int n) {
         search(algorithm, n, 60);
     }
