@@ -23,6 +23,9 @@ public final class Sidelining {
     /** A peer that is owed so many reports is sent a message for them. Until then, a report waits for a batch. */
     private static final int OVERDUE = 2;
 
+    /** A peer that is heard in so many beats of measuring, and sends no report, follows other rules. */
+    private static final int PATIENCE = 4;
+
     private static final class Peer {
         /** Its time minus that of the arrival here, until that is echoed. */
         long offset = NONE;
@@ -31,6 +34,8 @@ public final class Sidelining {
         boolean isHeardInBeat;
         /** Whether it has sent a report since it was last silent or restarted. */
         boolean takesPart;
+        /** Otherwise, the beats of measuring in which it was heard. */
+        int beatsWithoutReport;
     }
 
     private final int n;
@@ -87,7 +92,7 @@ public final class Sidelining {
 
     /** The peer has started anew, perhaps under other rules. */
     public void restarted(int peer) {
-        peers[peer].takesPart = false;
+        peers[peer] = new Peer();
         complaints.set(peer, PidSet.empty());
     }
 
@@ -117,19 +122,23 @@ public final class Sidelining {
 
     /**
      * Two kinds of peers are not judged. Rounds do without a suspected one anyway, and it should count as soon as it is back. One
-     * that sends batches without reports follows other rules, or belongs to an earlier release.
+     * that sends batches and no reports may not know that it is asked.
      */
     private void judge(PidSet silent, long now) {
         PidSet asked = PidSet.empty();
         for (int q = 0; q < n; q++) {
             Peer peer = peers[q];
-            peer.takesPart &= !silent.contains(q);
-            if (measuresInBeat && !silent.contains(q) && (peer.takesPart || !peer.isHeardInBeat)) {
+            if (silent.contains(q)) {
+                peer.takesPart = false;
+                peer.beatsWithoutReport = 0;
+            } else if (measuresInBeat && peer.isHeardInBeat && !peer.takesPart) {
+                peer.beatsWithoutReport = Math.min(PATIENCE, peer.beatsWithoutReport + 1);
+            } else if (measuresInBeat) {
                 asked = asked.with(Pid.of(q));
             }
             peer.isHeardInBeat = false;
         }
-        detector.judge(asked, margin, now);
+        detector.judge(isGroupMixed() ? PidSet.empty() : asked, margin, now);
         for (int q = 0; q < n; q++) {
             if (silent.contains(q) || detector.hasLost(q)) {
                 // its complaints may be outdated, and it cannot withdraw them
@@ -137,6 +146,11 @@ public final class Sidelining {
             }
         }
         complaints.set(self, detector.complaints());
+    }
+
+    /** A member with other rules would wait in the phases that the others skip. So nobody is sidelined while there is one. */
+    private boolean isGroupMixed() {
+        return Arrays.stream(peers).anyMatch(it -> !it.takesPart && it.beatsWithoutReport == PATIENCE);
     }
 
     /** New complaints are sent at once, and twice, since reports may be lost. */

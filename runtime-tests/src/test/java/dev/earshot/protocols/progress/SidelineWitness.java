@@ -1,8 +1,11 @@
 package dev.earshot.protocols.progress;
 
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs of which each needs another part of the rule {@code sideline}. Times are seconds. */
@@ -63,6 +66,32 @@ public enum SidelineWitness {
         boolean passesUnder(String rules) {
             SickGroup<?> group = group(rules, "Paxos", 4, P0, "delay: 2ms + p0 <-> all 300ms", "crash: p1@6s");
             return group.load(20, 12).latency(7.4, 8) < 0.35;
+        }
+    },
+    /** p4 does not know the rule, so the group runs as without it. */
+    FOLLOWER_WITH_OTHER_RULES {
+        @Override
+        boolean passesUnder(String rules) {
+            return secondsOfLastFollower(rules) == secondsOfLastFollower("0.8");
+        }
+
+        private double secondsOfLastFollower(String rules) {
+            List<RuleSet> all = new ArrayList<>(Collections.nCopies(4, RuleSet.parse(rules)));
+            all.add(RuleSet.RELEASE_0_8);
+            SeparateMembers<?> members = new SeparateMembers<>(
+                    Schedules.setting("LastVoting", 5).protocol(),
+                    all,
+                    (from, to, now) -> from == 0 || to == 0 ? 150_000_000 : 1_000_000);
+            long last = 200;
+            for (long instance = 1; instance <= last; instance++) {
+                members.runUntil(() -> false, instance * 50_000_000);
+                for (int p = 0; p < 5; p++) {
+                    members.start(p, instance, p);
+                }
+            }
+            long start = members.now();
+            members.runUntil(() -> members.member(4).result(last) != null, Long.MAX_VALUE - 1);
+            return (members.now() - start) / 1e9;
         }
     },
     COMMIT_WITH_A_DISTANT_VOTER {
