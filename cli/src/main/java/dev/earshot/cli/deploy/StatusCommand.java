@@ -125,8 +125,8 @@ public final class StatusCommand extends Question {
                 .flatMap(it -> it.status().stream())
                 .flatMap(it -> sidelined(it).stream())
                 .distinct()
-                .forEach(late -> remarks.append(late + " is sidelined: half the group finds it late, and does without"
-                        + " it; check its network, processor and disk\n"));
+                .forEach(late -> remarks.append(late + " is sidelined: it answered late when instances last ran;"
+                        + " if that lasts, check its network, processor and disk\n"));
         List<String> notes = VersionSkewNotes.of(greetings);
         notes.forEach(note -> remarks.append("note: " + note + "\n"));
         Map<String, Object> all = new LinkedHashMap<>();

@@ -73,6 +73,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private long now;
     private long nextHeartbeat;
     private long beats;
+    private PidSet saidSidelined = PidSet.empty();
 
     /**
      * Reads the journal. Nothing is written or sent before {@link #start}.
@@ -305,8 +306,16 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (hellos) {
             contacts.report(now);
             waits.report(now);
+            reportSidelined();
         }
         return outbox.hasUnsendable() ? now : Math.min(next, nextHeartbeat);
+    }
+
+    private void reportSidelined() {
+        PidSet late = sidelined();
+        late.minus(saidSidelined).forEach(it -> notices.say("sidelines " + it + ", which half the group finds late"));
+        saidSidelined.minus(late).forEach(it -> notices.say("no longer sidelines " + it));
+        saidSidelined = late;
     }
 
     private void readFrames() {

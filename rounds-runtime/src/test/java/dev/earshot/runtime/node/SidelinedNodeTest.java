@@ -93,6 +93,9 @@ class SidelinedNodeTest {
         load(5);
 
         assertThat(List.of(hintsOf(0), hintsOf(1), hintsOf(2))).containsOnly(List.of("-", "-", "-"));
+        assertThat(group.notices)
+                .filteredOn(it -> it.startsWith("p1") && it.contains("sidelines"))
+                .containsExactly("p1 sidelines p0, which half the group finds late", "p1 no longer sidelines p0");
     }
 
     @Test
