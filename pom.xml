@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.earshot</groupId>
   <artifactId>earshot</artifactId>
@@ -7,7 +7,6 @@
   <packaging>pom</packaging>
   <name>Earshot</name>
   <description>Distributed algorithms in the Heard-Of model: declared once in Java, run, simulated, explored and proved.</description>
-  <url>https://earshot.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -17,13 +16,8 @@
   <developers>
     <developer>
       <name>The Earshot authors</name>
-      <url>https://earshot.dev</url>
     </developer>
   </developers>
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://earshot.dev/earshot.git</connection>
-    <url>https://earshot.dev/earshot.git</url>
-  </scm>
 
   <modules>
     <module>maven/parent</module>

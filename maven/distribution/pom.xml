@@ -117,6 +117,31 @@
                     <property name="bundle" value="${project.build.directory}/central"/>
                     <delete dir="${bundle}" quiet="true"/>
                     <copy todir="${bundle}"><fileset dir="${project.basedir}/../../target/repository"/></copy>
+                    <!-- Maven Central asks for a site and a repository. The other poms inherit them from this one. -->
+                    <fail message="A release names its site and its Git repository: add -Drelease.site=URL -Drelease.repository=URL.">
+                      <condition>
+                        <not>
+                          <and>
+                            <matches string="${release.site}" pattern="^https://[\w./~%-]+$"/>
+                            <matches string="${release.repository}" pattern="^https://[\w./~%-]+$"/>
+                          </and>
+                        </not>
+                      </condition>
+                    </fail>
+                    <property name="root" value="${bundle}/dev/earshot/earshot/${project.version}/earshot-${project.version}.pom"/>
+                    <replace file="${root}" encoding="UTF-8" failOnNoReplacements="true">
+                      <replacefilter token="&lt;project " value="&lt;project child.project.url.inherit.append.path=&quot;false&quot; "/>
+                      <replacefilter>
+                        <replacetoken><![CDATA[<licenses>]]></replacetoken>
+                        <replacevalue expandProperties="true"><![CDATA[<url>${release.site}</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${release.repository}</connection>
+    <url>${release.repository}</url>
+  </scm>
+  <licenses>]]></replacevalue>
+                      </replacefilter>
+                    </replace>
+                    <checksum algorithm="SHA-1" fileext=".sha1" file="${root}" forceOverwrite="true"/>
                     <checksum algorithm="MD5" fileext=".md5"><fileset dir="${bundle}" excludes="**/*.sha1"/></checksum>
                     <fail message="A release needs a Javadoc jar beside each sources jar; build it without -Dmaven.javadoc.skip.">
                       <condition>
