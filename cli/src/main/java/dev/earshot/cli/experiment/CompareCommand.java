@@ -236,6 +236,11 @@ final class CompareCommand extends Question {
     }
 
     private String remedy(Compared one, CostRatio ratio) {
+        if (one.isOneSided()) {
+            boolean ofFirst = !one.first().finished().suffice();
+            return "the " + (ofFirst ? "first" : "second") + " is not ranked, since only "
+                    + (ofFirst ? one.first() : one.second()).finished().text();
+        }
         boolean isUnmeasured = Stream.of(one.first(), one.second())
                 .anyMatch(runs -> runs.pool().isEmpty() && !runs.lacksHistograms());
         return isUnmeasured

@@ -6,7 +6,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.outcome.ResultOrigins;
-import dev.earshot.experiments.report.ComparisonWithBest;
+import dev.earshot.experiments.report.FinishedRuns;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
@@ -143,7 +143,7 @@ final class TuneAnswer {
                                 ? "winner"
                                 : ratio(result, point)
                                         .map(ratio -> ratio.verdict(within).words())
-                                        .orElse("left out"))));
+                                        .orElse(it.whyLeftOut()))));
         return ExperimentAnswer.table(rows);
     }
 
@@ -166,8 +166,8 @@ final class TuneAnswer {
             return "the runs of " + stretches(result, unmeasured)
                     + " ended within the warm-up; shorten that, or raise instances";
         }
-        return "no value decided " + ComparisonWithBest.DECIDED_PERCENT + " % of its instances and has a finite "
-                + goal.name() + "; try another range, or raise limit";
+        return "no value finished " + FinishedRuns.PERCENT + " % of its runs and has a finite " + goal.name()
+                + "; try another range, or raise limit";
     }
 
     private List<String> verdict(Tuner.Result result) {

@@ -42,6 +42,7 @@ public final class ComparedRuns {
     private final Optional<PooledLatencies> pool;
     private final boolean mayStall;
     private final long watched;
+    private final FinishedRuns finished;
     private final boolean lacksHistograms;
     private final ResultOrigins origins;
     private final Set<List<String>> settings;
@@ -53,6 +54,7 @@ public final class ComparedRuns {
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
         private long watched;
+        private FinishedRuns finished = FinishedRuns.NONE;
         private ResultOrigins origins = ResultOrigins.NONE;
         boolean onlyPooled;
         final PooledRuns instances = new PooledRuns();
@@ -68,6 +70,7 @@ public final class ComparedRuns {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
+            finished = finished.with(run.measured());
             origins = origins.plus(run.measured().origins());
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
@@ -97,6 +100,7 @@ public final class ComparedRuns {
         this.pool = runs.instances.pool();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
+        this.finished = runs.finished;
         this.lacksHistograms = runs.instances.lacksHistograms();
     }
 
@@ -160,6 +164,11 @@ public final class ComparedRuns {
     /** Where their results came from. */
     public ResultOrigins origins() {
         return origins;
+    }
+
+    /** How many of them finished. */
+    public FinishedRuns finished() {
+        return finished;
     }
 
     /** How many runs there are. */

@@ -59,6 +59,11 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
             return first.shared.stream().anyMatch(second.shared::contains);
         }
 
+        /** Whether just one side finished enough runs to be ranked. The speed of the other then says nothing. */
+        public boolean isOneSided() {
+            return first.finished().suffice() != second.finished().suffice();
+        }
+
         /** Whether both have the latencies of all instances. */
         public boolean isPooled() {
             return first.pool().isPresent() && second.pool().isPresent();
@@ -154,6 +159,9 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
             }
         }
         for (Compared one : settings) {
+            if (one.isOneSided() && one.second().finished().suffice()) {
+                worse.get(one).retainAll(Set.of(Criterion.REFUTED));
+            }
             if (one.second().decided() == 0 && one.first().decided() > 0) {
                 worse.get(one).add(Criterion.DECIDED);
             }
@@ -181,7 +189,8 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
                 boolean matters = criterion == Criterion.MEAN
                         || !one.isPooled()
                         || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
-                if (hasTooFewRuns(one, risk) || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
+                boolean hangs = one.isOneSided() && !one.second().finished().suffice();
+                if (hasTooFewRuns(one, risk) || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
                     open.putIfAbsent(one, ratio);
                 }
             });

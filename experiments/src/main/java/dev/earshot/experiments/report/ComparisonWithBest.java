@@ -20,15 +20,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ComparisonWithBest {
-    /** A setting decides if it decided at least this percentage of its instances. */
-    public static final int DECIDED_PERCENT = 99;
-
     /** Only so many rivals, the fastest, are compared with each setting, as the work would be quadratic. */
     private static final int MAX_RIVALS = 64;
 
     private ComparisonWithBest() {}
 
-    /** The setting with the lowest estimate, and of equals the first; empty if none decides. */
+    /** The setting with the lowest estimate, and of equals the first; empty if none finishes. */
     public static Optional<SettingSummary> of(List<SettingSummary> settings, LatencyStatistic by) {
         return settings.stream()
                 .filter(it -> Double.isFinite(score(it, by)))
@@ -38,7 +35,7 @@ public final class ComparisonWithBest {
     /** What a setting is ranked by; infinite if it is left out. */
     public static double score(SettingSummary setting, LatencyStatistic by) {
         return setting.latencies()
-                .filter(pool -> setting.decides())
+                .filter(pool -> setting.finishes())
                 .map(pool -> pool.estimate(by))
                 .orElse(Double.POSITIVE_INFINITY);
     }
@@ -59,7 +56,7 @@ public final class ComparisonWithBest {
                         .reduce(toLeader, CostRatio::reaching);
     }
 
-    /** The ratio of each setting that decides to the fastest. */
+    /** The ratio of each setting that finishes to the fastest. */
     static Map<Setting, CostRatio> ratios(List<SettingSummary> settings, LatencyStatistic by, double tolerance) {
         List<SettingSummary> deciding =
                 settings.stream().filter(it -> Double.isFinite(score(it, by))).toList();

@@ -106,8 +106,8 @@ final class Headline {
     /** What the settings that were left out failed to do. */
     private String conditions() {
         List<String> conditions = new ArrayList<>();
-        if (!summary.settings().stream().allMatch(SettingSummary::decides)) {
-            conditions.add("decided " + ComparisonWithBest.DECIDED_PERCENT + " % of the instances");
+        if (!summary.settings().stream().allMatch(SettingSummary::finishes)) {
+            conditions.add("finished " + FinishedRuns.PERCENT + " % of the runs");
         }
         if (summary.settings().stream().anyMatch(it -> it.latencies().isEmpty())) {
             conditions.add("outlasted the warm-up" + (unmeasured().isEmpty() ? "" : " along with all rivals"));

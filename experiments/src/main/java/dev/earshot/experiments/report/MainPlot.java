@@ -34,7 +34,7 @@ final class MainPlot {
         boolean appliesTo(SettingSummary setting) {
             return switch (this) {
                 case LOWER_BOUND ->
-                    setting.decides()
+                    setting.finishes()
                             && setting.latencies()
                                     .filter(pool -> pool.isLowerBound(LatencyStatistic.MEAN))
                                     .isPresent();

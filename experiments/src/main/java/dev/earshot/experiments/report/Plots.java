@@ -227,7 +227,7 @@ final class Plots {
 
     private static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
         return setting.latencies()
-                .map(pool -> pool.isLowerBound(statistic) && !setting.decides()
+                .map(pool -> pool.isLowerBound(statistic) && !setting.finishes()
                         ? Interval.unbounded(Double.POSITIVE_INFINITY)
                         : millis(pool.interval(statistic)));
     }

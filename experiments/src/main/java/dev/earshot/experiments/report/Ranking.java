@@ -100,11 +100,11 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            boolean isCandidate = isMeasured ? ratio != null : other.decides() && !violates(other);
+            boolean isCandidate = isMeasured ? ratio != null : other.finishes() && !violates(other);
             if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {
-                String answer = ratio != null ? words(ratio) : violates(other) ? VIOLATES : "decides too few";
+                String answer = ratio != null ? words(ratio) : violates(other) ? VIOLATES : "too few runs finish";
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
         }

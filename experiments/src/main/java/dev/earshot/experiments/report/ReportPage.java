@@ -157,8 +157,8 @@ final class ReportPage {
         boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(RunDesign.SHARED));
         paragraph(
                 "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
-                        + ". Only settings that decided at least " + ComparisonWithBest.DECIDED_PERCENT
-                        + " % of their instances and violated no claim are compared."
+                        + ". Only settings that finished at least " + FinishedRuns.PERCENT
+                        + " % of their runs and violated no claim are compared."
                         + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
                 "muted");
         out.append("<div class=\"wrapped\">");
@@ -211,7 +211,7 @@ final class ReportPage {
                             .orElse(""),
                     latency(it, LatencyStatistic.MEAN),
                     ratio.map(CostRatio::text).orElse(""),
-                    ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : "left out"),
+                    ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : it.whyLeftOut()),
                     lowest.getOrDefault(it.setting(), ""));
         }
     }

@@ -44,9 +44,23 @@ public record SettingSummary(
         return new SettingSummary(setting, runs, all.pool(), all.throughput().interval(), all.lacksHistograms());
     }
 
-    /** Whether it decided enough of its instances to be ranked. */
-    public boolean decides() {
-        return 100 * sum(Metric.DECIDED) >= ComparisonWithBest.DECIDED_PERCENT * (instances() - sum(Metric.CUT_OFF));
+    /** How many of its runs finished. */
+    public FinishedRuns finished() {
+        FinishedRuns finished = FinishedRuns.NONE;
+        for (Run run : runs) {
+            finished = finished.with(run.measured());
+        }
+        return finished;
+    }
+
+    /** Whether enough of its runs finished for it to be ranked. */
+    public boolean finishes() {
+        return finished().suffice();
+    }
+
+    /** What a table says of it, if it is not ranked. */
+    public String whyLeftOut() {
+        return "left out" + (finishes() ? "" : ": " + finished().text());
     }
 
     /** Whether one of its runs was done with its instances before the warm-up was over. It may then be the fastest. */
@@ -55,7 +69,7 @@ public record SettingSummary(
                 && !lacksHistograms
                 && setting.parameters().design().duration() == 0
                 && !runs.stream().allMatch(run -> run.measured().get(Metric.CUT_OFF) > 0)
-                && decides();
+                && finishes();
     }
 
     /** Whether its load has steps, and its runs are known to stop proposing before the first. */

@@ -34,7 +34,7 @@ public final class UnsafeProtocols {
             String protocol = Objects.requireNonNull(texts.get(Key.PROTOCOL));
             if (Ranking.violates(setting)) {
                 violations.computeIfAbsent(protocol, any -> new ArrayList<>()).add(label(texts, varied));
-            } else if (setting.decides()) {
+            } else if (setting.finishes()) {
                 ranked.add(protocol);
             }
         }

@@ -139,6 +139,11 @@ public final class Measurements {
         return this;
     }
 
+    /** Whether nothing hangs: the run decided all that it proposed, or was still deciding at its limit. */
+    public boolean isFinished() {
+        return get(Metric.DECIDED) >= get(Metric.PROPOSED) || get(Metric.CUT_OFF) > 0;
+    }
+
     /** The value. */
     public double get(Metric metric) {
         return values[metric.ordinal()];

@@ -21,7 +21,7 @@ public final class Proportion {
      *
      * @throws IllegalArgumentException unless {@code 0 <= successes <= trials} and {@code trials >= 1}
      */
-    static Interval wilson(long successes, long trials) {
+    public static Interval wilson(long successes, long trials) {
         check(successes, trials);
         if (trials == 0) {
             throw new IllegalArgumentException("no trials, of which no part is anything");

@@ -2,7 +2,6 @@ package dev.earshot.experiments.tune;
 
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
-import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
@@ -60,18 +59,9 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** Whether the point clearly decides too little. Its runs last until the limit, so it gets no more. */
+    /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
     boolean isHopeless(double point) {
-        SettingSummary it = at(point);
-        return it.latencies().isEmpty()
-                || (Double.isInfinite(score(point))
-                        && !it.decides()
-                        && 100 * it.decided().orElseThrow().high() < ComparisonWithBest.DECIDED_PERCENT
-                        && it.runs().stream()
-                                        .filter(run -> run.measured().get(Metric.DECIDED)
-                                                < run.measured().get(Metric.PROPOSED))
-                                        .count()
-                                > 1);
+        return at(point).latencies().isEmpty() || at(point).finished().areClearlyTooFew();
     }
 
     /** The ratio of two points, over the runs that both have. */
