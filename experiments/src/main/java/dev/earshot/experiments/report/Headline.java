@@ -44,10 +44,7 @@ final class Headline {
         this.others = new PlotLayout(summary.experiment()).others();
         this.rankings = Ranking.of(summary);
         for (Ranking ranking : rankings) {
-            boolean hasWinner = ranking.winner(LatencyStatistic.MEAN).isPresent();
-            ranking.ratios()
-                    .forEach((setting, ratio) ->
-                            verdicts.put(setting, hasWinner ? ratio.verdict(Ranking.TOLERANCE) : Verdict.CANNOT_TELL));
+            ranking.ratios().forEach((setting, ratio) -> verdicts.put(setting, ratio.verdict(Ranking.TOLERANCE)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import org.jspecify.annotations.Nullable;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
@@ -62,18 +63,23 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return unmeasured().isEmpty() ? safe() : List.of();
     }
 
-    /** The setting with the lowest estimate; empty if none decides, or if the runs tell it from no other. */
+    /**
+     * The fastest of the settings that are shown to be as good as every other; empty if none is. The lowest estimate
+     * alone may be luck.
+     */
     Optional<SettingSummary> winner(LatencyStatistic by) {
-        Optional<SettingSummary> leader = ComparisonWithBest.of(compared(), LatencyStatistic.MEAN);
-        List<Verdict> ofOthers = ratios().entrySet().stream()
-                .filter(each -> !leader.map(SettingSummary::setting).equals(Optional.of(each.getKey())))
-                .map(each -> each.getValue().verdict(TOLERANCE))
-                .distinct()
+        Map<Setting, CostRatio> ratios = ComparisonWithBest.ratios(compared(), by, TOLERANCE);
+        List<SettingSummary> good = settings.stream()
+                .filter(it -> isJudged(ratios.get(it.setting()), Verdict.AS_GOOD))
                 .toList();
-        return ofOthers.equals(List.of(Verdict.CANNOT_TELL)) ? Optional.empty() : ComparisonWithBest.of(compared(), by);
+        return ComparisonWithBest.of(good, by);
     }
 
-    /** The ratio to the fastest of each setting that decides and violates no claim. */
+    private static boolean isJudged(@Nullable CostRatio ratio, Verdict verdict) {
+        return ratio != null && ratio.verdict(TOLERANCE) == verdict;
+    }
+
+    /** The ratio to the fastest of each setting that finishes and violates no claim. */
     Map<Setting, CostRatio> ratios() {
         return ComparisonWithBest.ratios(compared(), LatencyStatistic.MEAN, TOLERANCE);
     }
@@ -85,8 +91,8 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
     }
 
     /**
-     * As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; within 5 %: 40ms}. Empty if all settings decide too
-     * few instances.
+     * As in {@code lowest mean latency: timeout=20ms; worse: 10ms, 80ms; within 5 %: 40ms}. Empty if no setting
+     * finishes.
      */
     public Optional<String> sentence() {
         Map<Setting, CostRatio> ratios = ratios();
@@ -100,7 +106,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            boolean isCandidate = isMeasured ? ratio != null : other.finishes() && !violates(other);
+            boolean isCandidate = isMeasured ? isJudged(ratio, Verdict.CANNOT_TELL) : other.finishes() && !violates(other);
             if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {
