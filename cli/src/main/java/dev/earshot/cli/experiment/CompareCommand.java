@@ -225,14 +225,14 @@ final class CompareCommand extends Question {
                     .append(" -> ")
                     .append(figure(one.second(), criterion))
                     .append('\n'));
-            help(one, verdict).forEach(line -> text.append(line.indent(10)));
+            help(one).forEach(line -> text.append(line.indent(10)));
             Optional<String> unsafeWinner = verdict == Verdict.WORSE
                     ? UnsafeProtocols.warning(one.first(), comparison.allFirst())
                     : UnsafeProtocols.warning(one.second(), comparison.allSecond());
             unsafeWinner.ifPresent(line -> text.append(line.indent(10)));
         }
         notes(comparison).forEach(note -> text.append("  note: ").append(note).append('\n'));
-        return text.toString();
+        return text + "  " + rules(comparison) + "\n";
     }
 
     private String remedy(Compared one, CostRatio ratio) {
@@ -262,19 +262,24 @@ final class CompareCommand extends Question {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** The runtime's help on each side. It is a warning for the side in whose favour the verdict is. */
-    private static List<String> help(Compared one, Verdict verdict) {
+    /** The runtime's help on each side. */
+    private static List<String> help(Compared one) {
         return Stream.concat(
-                        help("first", one.first().origins(), verdict == Verdict.WORSE),
-                        help("second", one.second().origins(), verdict == Verdict.AS_GOOD))
+                        help("the first", one.first().origins()),
+                        help("the second", one.second().origins()))
                 .toList();
     }
 
-    private static Stream<String> help(String side, ResultOrigins origins, boolean wins) {
-        Optional<String> sentence = RuntimeHelp.warning("the " + side, origins)
-                .filter(any -> wins)
-                .or(() -> RuntimeHelp.sentence("the " + side, origins));
-        return Stream.concat(sentence.stream(), SidelinedLines.of(origins, "the " + side).stream());
+    private static Stream<String> help(String side, ResultOrigins origins) {
+        return Stream.concat(RuntimeHelp.sentence(side, origins).stream(), SidelinedLines.of(origins, side).stream());
+    }
+
+    private static String rules(Comparison comparison) {
+        return RuntimeHelp.rules(comparison.settings().stream()
+                .flatMap(one -> Stream.of(one.first(), one.second()))
+                .flatMap(runs -> runs.values(Key.RULES).stream())
+                .distinct()
+                .toList());
     }
 
     private static String name(Criterion criterion) {

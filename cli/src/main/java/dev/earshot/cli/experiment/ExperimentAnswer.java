@@ -220,6 +220,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                         .map(note -> "  " + note + "\n")
                         .collect(Collectors.joining())
                 + rankings()
+                + "  " + summary.rules() + "\n"
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
                 + undecidedNote() + origins() + "  report:  "

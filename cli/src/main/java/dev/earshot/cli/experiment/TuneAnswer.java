@@ -83,7 +83,7 @@ final class TuneAnswer {
                 .and(result.confirmed() ? OverallOutcome.HOLDS : OverallOutcome.UNDECIDED);
     }
 
-    /** The runtime's help in the whole search, and a warning if the winner or the leader had some. */
+    /** The runtime's help in the whole search, and its rules. */
     private List<String> help(Tuner.Result result) {
         ResultOrigins all = result.points().values().stream()
                 .map(SettingSummary::origins)
@@ -91,12 +91,7 @@ final class TuneAnswer {
         List<String> sidelined = SidelinedLines.ofSettings(
                 result.points().entrySet(), point -> point.getValue().origins(), point -> range.text(point.getKey()));
         List<String> lines = new ArrayList<>(RuntimeHelp.lines(all, sidelined));
-        RuntimeHelp.legend(result.points().values()).ifPresent(lines::add);
-        result.winner()
-                .flatMap(winner -> RuntimeHelp.warning(
-                        range.text(winner),
-                        Objects.requireNonNull(result.points().get(winner)).origins()))
-                .ifPresent(lines::add);
+        lines.add(result.summary().rules());
         return lines;
     }
 
@@ -132,7 +127,7 @@ final class TuneAnswer {
                 key.word(), "runs", "decided", "latency " + goal.name() + " [95 %], ms", "ratio to the best", ""));
         result.points()
                 .forEach((point, it) -> rows.add(List.of(
-                        RuntimeHelp.marked(range.text(point), it.origins()),
+                        range.text(point),
                         "" + it.runs().size(),
                         NumberText.percent(it.decided().orElseThrow().estimate()),
                         it.latencies()

@@ -177,11 +177,6 @@ public record ResultOrigins(
         return !stored.isComplete() || stored.equals(stored.countsOverrides() ? this : withoutOverrides());
     }
 
-    /** Whether the runtime is known to have helped in any way. */
-    public boolean isHelped() {
-        return overridden + fellBack + told > 0;
-    }
-
     /** Whether every run counted its overridden instances. */
     public boolean countsOverrides() {
         return runsWithoutOverrides == 0;

@@ -52,7 +52,7 @@ final class Headline {
         Headline headline = new Headline(summary);
         Finding finding = headline.finding();
         String caveats = Stream.of(
-                        headline.violation(finding.about()), headline.help(finding.about()), undecided(finding.about()))
+                        headline.violation(finding.about()), undecided(finding.about()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", and "));
         return finding.text() + (caveats.isEmpty() ? "" : "; " + caveats) + ".";
@@ -229,25 +229,6 @@ final class Headline {
 
     private static String protocol(SettingSummary setting) {
         return Plots.label(setting, List.of(Key.PROTOCOL));
-    }
-
-    private Optional<String> help(List<SettingSummary> about) {
-        long helped = about.stream().filter(it -> it.origins().isHelped()).count();
-        if (helped > 0) {
-            return Optional.of("the runtime helped "
-                    + (about.size() == 1
-                            ? "this setting"
-                            : helped + " of the " + about.size()
-                                    + (about.size() == summary.settings().size() ? " settings" : " leading settings")));
-        } else if (about.stream().anyMatch(it -> !it.origins().countsOverrides())) {
-            return Optional.of("the runtime may have helped in ways that these runs did not count");
-        }
-        long rivals = summary.settings().stream()
-                .filter(it -> it.origins().isHelped())
-                .count();
-        return rivals == 0
-                ? Optional.empty()
-                : Optional.of("the runtime helped " + rivals + (rivals == 1 ? " other setting" : " other settings"));
     }
 
     private static Optional<String> undecided(List<SettingSummary> about) {

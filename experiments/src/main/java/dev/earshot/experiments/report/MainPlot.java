@@ -20,7 +20,6 @@ final class MainPlot {
 
     private enum Mark {
         LOWER_BOUND(">", "a lower bound"),
-        HELPED("†", "helped by the runtime"),
         VIOLATES("!", Ranking.VIOLATES);
 
         private final String sign;
@@ -38,7 +37,6 @@ final class MainPlot {
                             && setting.latencies()
                                     .filter(pool -> pool.isLowerBound(LatencyStatistic.MEAN))
                                     .isPresent();
-                case HELPED -> setting.origins().isHelped();
                 case VIOLATES -> Ranking.violates(setting);
             };
         }

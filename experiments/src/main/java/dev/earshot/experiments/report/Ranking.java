@@ -114,7 +114,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
         }
-        String best = winner.map(this::named).orElseGet(() -> whyNoWinner(tied));
+        String best = winner.map(it -> Plots.label(it, List.of(x))).orElseGet(() -> whyNoWinner(tied));
         StringBuilder text = new StringBuilder(question + best);
         byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
         return Optional.of(text.toString());
@@ -128,10 +128,6 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied);
     }
 
-    private String named(SettingSummary winner) {
-        return RuntimeHelp.marked(Plots.label(winner, List.of(x)), winner.origins());
-    }
-
     private static String words(CostRatio ratio) {
         Verdict verdict = ratio.verdict(TOLERANCE);
         String within = "within " + Math.round(100 * TOLERANCE) + " %";
@@ -141,9 +137,8 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         return verdict == Verdict.AS_GOOD ? within : verdict.words();
     }
 
-    /** The value in which the setting differs from the others, with a mark if it had help. */
+    /** The value in which the setting differs from the others. */
     String valueOfX(SettingSummary setting) {
-        return RuntimeHelp.marked(
-                Objects.requireNonNull(setting.setting().texts().get(x)), setting.origins());
+        return Objects.requireNonNull(setting.setting().texts().get(x));
     }
 }

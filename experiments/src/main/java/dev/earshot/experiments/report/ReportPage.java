@@ -72,6 +72,7 @@ final class ReportPage {
             paragraph(experiment.question(), "question");
         }
         paragraph(Headline.of(summary), "headline");
+        paragraph(summary.rules(), "muted");
         out.append(PlotFigure.ofMain(main));
         head();
         best();
@@ -177,17 +178,10 @@ final class ReportPage {
         ranked.forEach(this::ranking);
         close();
         out.append("</div>\n");
-        ranked.forEach(this::warnOfHelp);
         ranked.stream()
                 .filter(ranking -> !ranking.unmeasured().isEmpty())
                 .flatMap(ranking -> ranking.sentence().stream())
                 .forEach(sentence -> paragraph(sentence, "warning"));
-    }
-
-    private void warnOfHelp(Ranking ranking) {
-        ranking.winner(LatencyStatistic.MEAN)
-                .flatMap(best -> RuntimeHelp.warning("the fastest setting (" + label(best) + ")", best.origins()))
-                .ifPresent(warning -> paragraph(warning, "warning"));
     }
 
     private void ranking(Ranking ranking) {

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What reports say of the runtime's help: overridden timeouts, {@link SidelinedLines} and {@link ToldResults}.
- * Without help they say nothing.
+ * What reports say of the runtime's help: its rules, and the counts of overridden timeouts, {@link SidelinedLines} and
+ * {@link ToldResults}. A count of 0 is left out.
  */
 @NullMarked
 public final class RuntimeHelp {
-    private static final String REMEDY = "; to measure it without help, use --set rules=plain";
+    private static final String PLAIN = "plain";
 
     private RuntimeHelp() {}
 
@@ -63,18 +63,13 @@ public final class RuntimeHelp {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** The name of a row of a ranking, with a mark if it had help. */
-    public static String marked(String name, ResultOrigins origins) {
-        return origins.isHelped() ? name + " (helped)" : name;
-    }
-
-    /** The line that explains the marks; empty if no setting had help. */
-    public static Optional<String> legend(Collection<SettingSummary> settings) {
-        long helped = settings.stream().filter(it -> it.origins().isHelped()).count();
-        return helped == 0
-                ? Optional.empty()
-                : Optional.of("helped: " + helped + " of " + count(settings.size(), "setting")
-                        + " had help from the runtime; to measure the timeout alone, use --set rules=plain");
+    /**
+     * The line that names the rules under which settings were measured. No count can say whether they mattered: a process
+     * that goes quiet after its decision changes no timeout, and may still make a tail six times as long.
+     */
+    public static String rules(List<String> names) {
+        return "rules: " + String.join(", ", names)
+                + (names.contains(PLAIN) ? "" : "; to measure the timeout alone, use --set rules=" + PLAIN);
     }
 
     private static Optional<String> fallbacks(ResultOrigins origins) {
@@ -92,12 +87,7 @@ public final class RuntimeHelp {
         return origins.isComplete() ? origins.fellBack() + " of " + proposed : "unknown";
     }
 
-    /** The warning that a setting which came out best had help. */
-    public static Optional<String> warning(String winner, ResultOrigins origins) {
-        return sentence(winner, origins).filter(any -> origins.isHelped()).map(help -> "warning: " + help);
-    }
-
-    /** The sentence that says what help a setting had, and how to measure it without. */
+    /** The sentence that says what help one side of a comparison had; empty if it had none. */
     public static Optional<String> sentence(String subject, ResultOrigins origins) {
         List<String> kinds = new ArrayList<>();
         if (origins.fellBack() > 0) {
@@ -109,14 +99,10 @@ public final class RuntimeHelp {
         if (origins.told() > 0) {
             kinds.add(origins.told() + " of " + (origins.told() + origins.computed()) + " results were told");
         }
-        if (!kinds.isEmpty()) {
-            return Optional.of(subject + " had help from the runtime: " + String.join(", and ", kinds)
-                    + (origins.countsOverrides() ? "" : "; " + uncounted(origins)) + REMEDY);
+        if (!origins.countsOverrides()) {
+            kinds.add(uncounted(origins));
         }
-        return origins.countsOverrides()
-                ? Optional.empty()
-                : Optional.of(subject + " may have had help from the runtime"
-                        + (origins.isComplete() ? ": " + uncounted(origins) : ", which its runs did not count"));
+        return kinds.isEmpty() ? Optional.empty() : Optional.of(subject + ": " + String.join(", and ", kinds));
     }
 
     /** The keys for the last line of an answer. */

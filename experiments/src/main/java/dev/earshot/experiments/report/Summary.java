@@ -130,6 +130,11 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         return settings.stream().map(SettingSummary::origins).reduce(ResultOrigins.NONE, ResultOrigins::plus);
     }
 
+    /** The line that names the rules of the runtime. */
+    public String rules() {
+        return RuntimeHelp.rules(experiment.axes().get(Key.RULES));
+    }
+
     /** How much the runtime helped, and which processes computed no result in all runs of a setting. */
     public List<String> help() {
         Map<PidSet, List<String>> labels = new LinkedHashMap<>();
@@ -145,7 +150,6 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                     labels.size() == 1 ? "" : "in the runs of " + ToldResults.enumeration(some, MOST_NAMED) + ", ";
             ToldResults.onlyTold(processes, where).ifPresent(lines::add);
         });
-        RuntimeHelp.legend(settings).ifPresent(lines::add);
         return lines;
     }
 
