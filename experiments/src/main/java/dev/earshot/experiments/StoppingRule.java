@@ -34,8 +34,11 @@ public record StoppingRule(LatencyStatistic statistic, double within) {
 
     /** Whether these instances are enough. A mean allows for timeouts that have not expired yet. */
     public boolean holds(PooledLatencies pool) {
-        double unseen = statistic.isMean() ? pool.unseen(CostRatio.RISK) : 0;
-        return StrictMath.hypot(pool.interval(statistic).relativeError(), unseen) <= within;
+        // stored shards have just the runs that this formula asked for
+        double error = statistic.isMean()
+                ? StrictMath.hypot(pool.sampledMean().relativeError(), pool.unseen(CostRatio.RISK))
+                : pool.interval(statistic).relativeError();
+        return error <= within;
     }
 
     /** Whether these latencies, one for each run, are enough for a quantile. */

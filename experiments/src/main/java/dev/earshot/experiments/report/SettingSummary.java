@@ -41,7 +41,12 @@ public record SettingSummary(
     /** Summarises these runs of the setting. */
     public static SettingSummary of(Setting setting, List<Run> runs) {
         PooledRuns all = PooledRuns.of(setting, runs);
-        return new SettingSummary(setting, runs, all.pool(), all.throughput().interval(), all.lacksHistograms());
+        Optional<PooledLatencies> latencies = all.pool();
+        Optional<Interval> throughput = all.throughput().interval();
+        if (latencies.isPresent() && setting.parameters().load().rate() == 0) {
+            throughput = throughput.map(latencies.get()::allowingStalls);
+        }
+        return new SettingSummary(setting, runs, latencies, throughput, all.lacksHistograms());
     }
 
     /** How many of its runs finished. */

@@ -58,13 +58,37 @@ public final class PooledLatencies {
         return !statistic.isMean() && all.count() * Math.min(statistic.part(), 1 - statistic.part()) < FEW - 1e-6;
     }
 
-    /** The estimate with its 95 % interval. A bound for which there are too few runs is infinite. */
+    /**
+     * The estimate with its 95 % interval. A bound for which there are too few runs is infinite. The upper bound of a mean
+     * allows for {@linkplain #unseen stalls that no run had}, as comparisons do.
+     */
     public Interval interval(LatencyStatistic statistic) {
         if (!statistic.isMean()) {
             return quantile(statistic.part(), CostRatio.RISK);
         }
-        Interval mean = perInstance(LatencyHistogram::sum).interval().orElseThrow();
-        return isLowerBound(statistic) ? new Interval(mean.low(), mean.estimate(), Double.POSITIVE_INFINITY) : mean;
+        Interval mean = sampledMean();
+        double factor = allowing(mean.estimate(), mean.high());
+        return new Interval(mean.low(), mean.estimate(), Double.isInfinite(factor) ? factor : mean.estimate() * factor);
+    }
+
+    /** The interval of the mean that the variation between the runs alone gives. */
+    public Interval sampledMean() {
+        return perInstance(LatencyHistogram::sum).interval().orElseThrow();
+    }
+
+    /** The throughput of a closed loop with these latencies, whose lower bound allows for the same stalls. */
+    public Interval allowingStalls(Interval throughput) {
+        return all.undecided() > 0 || !throughput.isBounded()
+                ? throughput
+                : new Interval(
+                        throughput.estimate() / allowing(throughput.low(), throughput.estimate()),
+                        throughput.estimate(),
+                        throughput.high());
+    }
+
+    /** The factor between an estimate and a bound, if the sample gives one of these two for the other. */
+    private double allowing(double lower, double higher) {
+        return new CostRatio.Margin(distance(lower, higher), unseen(CostRatio.RISK)).factor(1);
     }
 
     /**
