@@ -95,17 +95,19 @@ final class ExperimentReader {
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
-        return new Experiment(
-                name, question, axes, repetitions, seed, until, x, settings, origins(axes, settings), rows);
+        return new Experiment(name, question, axes, repetitions, seed, until, x, settings, origins(settings), rows);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */
-    private Map<String, String> origins(Map<Key, List<String>> axes, List<Setting> settings) {
+    private static Map<String, String> origins(List<Setting> settings) {
         Map<String, String> origins = new LinkedHashMap<>();
         settings.forEach(setting -> origins.computeIfAbsent(
                 setting.texts().get(Key.PROTOCOL), text -> setting.protocol().identity()));
         for (Key key : Key.WITH_CONTENT) {
-            axes.get(key).forEach(text -> models.identity(text).ifPresent(hash -> origins.put(text, hash)));
+            for (Setting setting : settings) {
+                setting.hashes(key)
+                        .ifPresent(hash -> origins.put(setting.texts().get(key), hash));
+            }
         }
         return origins;
     }
@@ -215,7 +217,7 @@ final class ExperimentReader {
             if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
                 break;
             } else if (parameters != null) {
-                settings.add(new Setting(settings.size(), texts, parameters, models));
+                settings.add(new Setting(settings.size(), texts, parameters, reading.contents, models));
             }
         }
         return settings;

@@ -5,7 +5,9 @@ import dev.earshot.runtime.faults.LinkSet;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.Loss;
 import dev.earshot.runtime.faults.LossyLinks;
+import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.faults.Network;
+import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -125,7 +127,8 @@ final class LinkNotation {
         List<LossyLinks.Entry> own = new ArrayList<>();
         for (Part part : parts) {
             if (UserClass.isNamedBy(part.model)) {
-                part.sets(n).forEach(links -> own.add(new LossyLinks.Entry(links, models.loss(part.model))));
+                Function<Context, MessageLoss> loss = models.loss(part.model);
+                part.sets(n).forEach(links -> own.add(new LossyLinks.Entry(links, loss)));
             } else if (!own.isEmpty()) {
                 part.sets(n).forEach(links -> own.add(new LossyLinks.Entry(links, link -> random -> false)));
             }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Parses network models and policies. A user's own is written as {@code class:} and the name of a class with the
@@ -42,8 +42,11 @@ public final class Models {
     private final DelayFiles files;
 
     // One model for each text, so that a link keeps its state when the rest of the network changes.
-    private final Map<String, Delay> delays = new ConcurrentHashMap<>();
-    private final Map<String, Function<Context, MessageLoss>> losses = new ConcurrentHashMap<>();
+    private final Map<String, Delay> delays;
+    private final Map<String, Function<Context, MessageLoss>> losses;
+
+    private final Map<Class<?>, String> hashes;
+    private final Consumer<LoadedContent> loaded;
 
     /**
      * With the classes that this loader finds.
@@ -59,6 +62,25 @@ public final class Models {
         this.classes = classes;
         this.directory = directory;
         this.files = new DelayFiles(directory, rules);
+        this.delays = new ConcurrentHashMap<>();
+        this.losses = new ConcurrentHashMap<>();
+        this.hashes = new ConcurrentHashMap<>();
+        this.loaded = content -> {};
+    }
+
+    private Models(Models shared, Consumer<LoadedContent> loaded) {
+        this.classes = shared.classes;
+        this.directory = shared.directory;
+        this.files = shared.files;
+        this.delays = shared.delays;
+        this.losses = shared.losses;
+        this.hashes = shared.hashes;
+        this.loaded = loaded;
+    }
+
+    /** The same models, which hand over each class and file whenever a text uses it. */
+    Models recordingTo(Consumer<LoadedContent> taker) {
+        return new Models(this, taker);
     }
 
     /** Where classes are looked for. */
@@ -84,9 +106,14 @@ public final class Models {
         } else if (text.equals("regions")) {
             return Links.threeRegions();
         } else if (DelayFile.isNamedBy(text)) {
-            return files.reading(text, n).links();
+            Links links = files.reading(text, n).links();
+            loaded.accept(new LoadedContent(files.identity(text), Optional.of(files.summary(text, n))));
+            return links;
+        } else if (UserClass.isNamedBy(text)) {
+            UserClass<Delay> type = own(text, Delay.class);
+            return Links.all(delays.computeIfAbsent(text, any -> UserClassAdapters.delay(type)));
         }
-        return Links.all(delays.computeIfAbsent(text, this::delay));
+        return Links.all(delays.computeIfAbsent(text, Models::delay));
     }
 
     /** How long a sync takes in a group of n; empty if there is no journal. */
@@ -107,15 +134,7 @@ public final class Models {
         return new Models(classes, directory, files.rules);
     }
 
-    /** What was read from each file that a parsed text names, for a group of n. */
-    Stream<String> summaries(String text, int n) {
-        return LinkNotation.models(text).filter(DelayFile::isNamedBy).map(model -> files.summary(model, n));
-    }
-
-    private Delay delay(String text) {
-        if (UserClass.isNamedBy(text)) {
-            return UserClassAdapters.delay(own(text, Delay.class));
-        }
+    private static Delay delay(String text) {
         NamedValues call = NamedValues.of(text);
         if (call.is("constant", 1)) {
             return Delay.of(call.span(0, "delay"));
@@ -137,7 +156,8 @@ public final class Models {
 
     /** Makes the user's loss that the text names. */
     Function<Context, MessageLoss> loss(String text) {
-        return losses.computeIfAbsent(text, named -> UserClassAdapters.loss(own(named, MessageLoss.class)));
+        UserClass<MessageLoss> type = own(text, MessageLoss.class);
+        return losses.computeIfAbsent(text, any -> UserClassAdapters.loss(type));
     }
 
     TimeoutPolicy timeout(String text) {
@@ -160,17 +180,9 @@ public final class Models {
         return UserClass.isNamedBy(model) || DelayFile.isNamedBy(model);
     }
 
-    /** The hashes of the files and user classes that a parsed text names; empty if it names none. */
-    Optional<String> identity(String text) {
-        return LinkNotation.models(text)
-                .filter(Models::hasContent)
-                .map(model -> UserClass.isNamedBy(model)
-                        ? CodeIdentity.of(own(model, Object.class).type())
-                        : files.identity(model))
-                .reduce((one, other) -> one + "+" + other);
-    }
-
     private <T> UserClass<T> own(String text, Class<T> wanted) {
-        return UserClass.of(text, wanted, classes);
+        UserClass<T> own = UserClass.of(text, wanted, classes);
+        loaded.accept(new LoadedContent(hashes.computeIfAbsent(own.type(), CodeIdentity::of), Optional.empty()));
+        return own;
     }
 }

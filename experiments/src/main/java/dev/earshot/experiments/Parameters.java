@@ -25,7 +25,9 @@ import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -226,10 +228,15 @@ public record Parameters(
         /** What is wrong, by the key whose value is to blame. */
         final Map<Key, String> problems = new LinkedHashMap<>();
 
+        /** The classes and files that were loaded, by the key whose value names them. */
+        final Map<Key, List<LoadedContent>> contents = new EnumMap<>(Key.class);
+
+        private final List<LoadedContent> loading = new ArrayList<>();
+
         Reading(Map<Key, String> texts, ProtocolSource protocols, Models models) {
             this.texts = texts;
             this.protocols = protocols;
-            this.models = models;
+            this.models = models.recordingTo(loading::add);
         }
 
         private interface Read<T> {
@@ -239,7 +246,12 @@ public record Parameters(
         private <T> T read(Key key, Read<T> read) {
             try {
                 String text = texts.get(key);
-                return key.isLiteral(text) ? read.from(text) : QuantityNormaliser.parse(text, read::from);
+                loading.clear();
+                T value = key.isLiteral(text) ? read.from(text) : QuantityNormaliser.parse(text, read::from);
+                if (!loading.isEmpty()) {
+                    contents.put(key, List.copyOf(loading));
+                }
+                return value;
             } catch (DelayFiles.BadFileException e) {
                 problems.put(key, e.getMessage());
                 return null;

@@ -6,16 +6,23 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** One point of the grid: a value of every key, as text. */
 public final class Setting {
     private final int index;
     private final Map<Key, String> texts;
     private final Parameters parameters;
+    private final Map<Key, List<LoadedContent>> contents;
     private final Models models;
 
-    Setting(int index, Map<Key, String> texts, Parameters parameters, Models models) {
+    Setting(
+            int index,
+            Map<Key, String> texts,
+            Parameters parameters,
+            Map<Key, List<LoadedContent>> contents,
+            Models models) {
+        this.contents = contents;
         this.models = models;
         this.index = index;
         this.texts = Collections.unmodifiableMap(new LinkedHashMap<>(texts));
@@ -35,7 +42,7 @@ public final class Setting {
         reading.problems.forEach((key, problem) -> {
             throw new IllegalArgumentException(key.word() + ": " + problem);
         });
-        return new Setting(index, changed, read, models);
+        return new Setting(index, changed, read, reading.contents, models);
     }
 
     /** Its place in the grid, counted from 0. */
@@ -80,10 +87,18 @@ public final class Setting {
 
     /** A line for each delay file that it reads: its name, and what was read from it. */
     public List<String> filesRead() {
-        return Stream.of(Key.DELAY, Key.LATER_DELAY, Key.JOURNAL)
-                .flatMap(key -> models.summaries(texts.get(key), parameters.n()))
+        return contents.values().stream()
+                .flatMap(List::stream)
+                .flatMap(content -> content.summary().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The hashes of the classes and files that the key's value has loaded; empty if it has loaded none. */
+    Optional<String> hashes(Key key) {
+        return contents.getOrDefault(key, List.of()).stream()
+                .map(LoadedContent::hash)
+                .reduce((one, other) -> one + "+" + other);
     }
 
     /** The seed of a repetition. It depends only on what is run, not on threads or on the rest of the grid. */

@@ -24,8 +24,7 @@ public record SettingText(String type, List<Argument> arguments, List<String> te
         List<Argument> arguments = new ArrayList<>();
         setting.protocol().parameters().forEach((name, value) -> arguments.add(new Argument(name, value)));
         StringJoiner origin = new StringJoiner(" ").add(setting.protocol().identity());
-        Key.WITH_CONTENT.forEach(
-                key -> setting.models().identity(setting.texts().get(key)).ifPresent(origin::add));
+        Key.WITH_CONTENT.forEach(key -> setting.hashes(key).ifPresent(origin::add));
         return new SettingText(
                 setting.protocol().type().getName(),
                 arguments,

@@ -167,7 +167,8 @@ public final class ShardSet {
             String both = study().show(fact) + ", and here is " + here.show(fact);
             boolean ofCode = fact.startsWith(StudyIdentity.CONTENT)
                     && isCode.test(fact.substring(StudyIdentity.CONTENT.length()));
-            if (!(upgraded && ofCode && inShards && here.facts().containsKey(fact))) {
+            // up to 0.8.0, the class of a single process's timeout was not hashed
+            if (!(upgraded && ofCode && here.facts().containsKey(fact))) {
                 throw new InputException("'" + firstName + "' was made with " + both
                         + "; merge with the release, classes and files that made the shards");
             }

@@ -51,8 +51,7 @@ final class Headline {
     static String of(Summary summary) {
         Headline headline = new Headline(summary);
         Finding finding = headline.finding();
-        String caveats = Stream.of(
-                        headline.violation(finding.about()), undecided(finding.about()))
+        String caveats = Stream.of(headline.violation(finding.about()), undecided(finding.about()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", and "));
         return finding.text() + (caveats.isEmpty() ? "" : "; " + caveats) + ".";

@@ -1,6 +1,5 @@
 package dev.earshot.experiments.report;
 
-import org.jspecify.annotations.Nullable;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings that differ only in the key {@code x}, compared by their mean latency.
@@ -106,7 +106,8 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            boolean isCandidate = isMeasured ? isJudged(ratio, Verdict.CANNOT_TELL) : other.finishes() && !violates(other);
+            boolean isCandidate =
+                    isMeasured ? isJudged(ratio, Verdict.CANNOT_TELL) : other.finishes() && !violates(other);
             if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {

@@ -2,7 +2,6 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.outcome.ResultOrigins;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
