@@ -65,6 +65,12 @@ public record Experiment(
         return named;
     }
 
+    /** Whether some setting has a warm-up under this rule. */
+    public boolean warmsUp(WarmUpRule rule) {
+        return settings.stream()
+                .anyMatch(setting -> setting.parameters().design().hasWarmUp() && WarmUpRule.of(setting) == rule);
+    }
+
     /** The keys that have more than one value. */
     public List<Key> varied() {
         return axes.entrySet().stream()

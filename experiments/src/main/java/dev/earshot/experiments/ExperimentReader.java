@@ -22,7 +22,7 @@ final class ExperimentReader {
 
     /** What an experiment has besides the keys of its grid. */
     private static final List<String> OTHERS =
-            List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows");
+            List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows", WarmUpRule.KEY);
 
     /** More settings than anybody means. */
     private static final long MOST_SETTINGS = 100_000;
@@ -40,6 +40,8 @@ final class ExperimentReader {
     private final List<String> places = new ArrayList<>();
     /** What is wrong, by place. */
     private final Map<String, Set<String>> problems = new LinkedHashMap<>();
+
+    private boolean warmsUpWithin;
 
     ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models) {
         this.protocols = protocols;
@@ -88,6 +90,8 @@ final class ExperimentReader {
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
                 StoppingRule.ALLOWED);
         Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
+        warmsUpWithin = WarmUpRule.WITHIN
+                == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), WarmUpRule::parse, "before or within");
         Map<Key, List<String>> axes = axes();
         Key x = single("x", x(axes).word(), text -> varied(text, axes), "a key with several values");
         List<Setting> settings =
@@ -210,7 +214,7 @@ final class ExperimentReader {
             return settings;
         }
         for (Map<Key, String> texts : Experiment.grid(axes)) {
-            Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
+            Parameters.Reading reading = new Parameters.Reading(texts, warmsUpWithin, protocols, models);
             Parameters parameters = reading.parameters();
             reading.problems.forEach((key, message) -> problemWith(
                     where(key, texts.get(key)), key.word(), slip(key, texts).orElse(message)));
@@ -240,7 +244,7 @@ final class ExperimentReader {
     private boolean isValid(Key key, String value, Map<Key, String> others) {
         Map<Key, String> texts = new EnumMap<>(others);
         texts.put(key, value);
-        Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
+        Parameters.Reading reading = new Parameters.Reading(texts, warmsUpWithin, protocols, models);
         // another key may have an error of its own
         return !value.isEmpty() && (reading.parameters() != null || !reading.problems.containsKey(key));
     }

@@ -158,7 +158,7 @@ public record Parameters(
                 real,
                 sync,
                 suspectAfter,
-                design);
+                design.withoutWarmUp());
     }
 
     /** The random choices for one run, drawn before it begins. */
@@ -219,11 +219,10 @@ public record Parameters(
         /** More processes than anybody has. */
         private static final int MANY = 1_000_000;
 
-        private static final int MAX_INSTANCES = 1_000_000_000;
-
         private final Map<Key, String> texts;
         private final ProtocolSource protocols;
         private final Models models;
+        private final boolean warmsUpWithin;
         private Protocol<?> protocol;
         /** What is wrong, by the key whose value is to blame. */
         final Map<Key, String> problems = new LinkedHashMap<>();
@@ -233,7 +232,8 @@ public record Parameters(
 
         private final List<LoadedContent> loading = new ArrayList<>();
 
-        Reading(Map<Key, String> texts, ProtocolSource protocols, Models models) {
+        Reading(Map<Key, String> texts, boolean warmsUpWithin, ProtocolSource protocols, Models models) {
+            this.warmsUpWithin = warmsUpWithin;
             this.texts = texts;
             this.protocols = protocols;
             this.models = models.recordingTo(loading::add);
@@ -283,7 +283,7 @@ public record Parameters(
             CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
             Load load = read(Key.LOAD, LoadNotation::load);
             long duration = Objects.requireNonNullElse(read(Key.DURATION, this::duration), 0L);
-            Integer instances = read(Key.INSTANCES, text -> duration > 0 ? MAX_INSTANCES : instances(text));
+            Integer instances = read(Key.INSTANCES, text -> duration > 0 ? RunDesign.MAX_INSTANCES : instances(text));
             Duration limit = read(
                     Key.LIMIT,
                     text -> Duration.ofNanos(duration
@@ -301,12 +301,12 @@ public record Parameters(
             boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());
             double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
             InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
-            RunDesign whole = new RunDesign(0, 0, paired, duration, end, former, monitored);
+            RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }
-            if (!problems.isEmpty() || !fits(n, load, instances, limit)) {
+            if (!problems.isEmpty() || !fits(n, load, design.mostInstances(instances), limit)) {
                 return null;
             }
             return new Parameters(
@@ -444,8 +444,8 @@ public record Parameters(
 
         private static int instances(String text) {
             int count = NamedValues.count(text, 1);
-            if (count > MAX_INSTANCES) {
-                throw new IllegalArgumentException("the limit is " + MAX_INSTANCES);
+            if (count > RunDesign.MAX_INSTANCES) {
+                throw new IllegalArgumentException("the limit is " + RunDesign.MAX_INSTANCES);
             }
             return count;
         }

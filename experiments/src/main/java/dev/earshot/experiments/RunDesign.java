@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param warmInstances how many instances of each run are its warm-up
  * @param warmNanos instances proposed before this time are the warm-up
+ * @param warmsUpWithin whether the warm-up is as up to release 0.8.0, where it used up {@link Key#INSTANCES}
  * @param paired whether settings share their random numbers
  * @param duration for how many nanoseconds instances are proposed; 0 if their number is given
  * @param end when an instance ends
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record RunDesign(
         int warmInstances,
         long warmNanos,
+        boolean warmsUpWithin,
         boolean paired,
         long duration,
         InstanceEnd end,
@@ -29,7 +31,10 @@ public record RunDesign(
     /** The value of {@link Key#RANDOM_NUMBERS} that pairs runs. */
     public static final String SHARED = "shared";
 
-    static final RunDesign PLAIN = new RunDesign(0, 0, false, 0, InstanceEnd.ALL, false, 1);
+    /** The most instances that a run may have. */
+    static final int MAX_INSTANCES = 1_000_000_000;
+
+    static final RunDesign PLAIN = new RunDesign(0, 0, false, false, 0, InstanceEnd.ALL, false, 1);
 
     /** Reads a warm-up. The instances and the limit are null if they are wrong themselves. */
     RunDesign withWarmUp(String warmUp, @Nullable Integer instances, @Nullable Duration limit) {
@@ -38,10 +43,10 @@ public record RunDesign(
         }
         if (warmUp.matches("-?[0-9]+")) {
             int count = NamedValues.count(warmUp, 0);
-            if (instances != null && count >= instances) {
+            if (warmsUpWithin && instances != null && count >= instances) {
                 throw new IllegalArgumentException("that leaves nothing to measure, since instances is " + instances);
             }
-            return new RunDesign(count, 0, paired, duration, end, former, monitored);
+            return new RunDesign(count, 0, warmsUpWithin, paired, duration, end, former, monitored);
         }
         Duration time = NamedValues.plain(warmUp);
         if (duration > 0 && time.toNanos() >= duration) {
@@ -50,12 +55,34 @@ public record RunDesign(
         if (limit != null && time.compareTo(limit) >= 0) {
             throw new IllegalArgumentException("that leaves nothing to measure before the limit");
         }
-        return new RunDesign(0, time.toNanos(), paired, duration, end, former, monitored);
+        return new RunDesign(0, time.toNanos(), warmsUpWithin, paired, duration, end, former, monitored);
     }
 
     /** Whether the instance with this number, counted from 1, and this time of proposal belongs to the warm-up. */
     public boolean isWarmUp(long number, long proposed) {
         return number <= warmInstances || proposed < warmNanos;
+    }
+
+    RunDesign withoutWarmUp() {
+        return new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
+    }
+
+    /** Whether runs have a warm-up. */
+    public boolean hasWarmUp() {
+        return warmInstances > 0 || warmNanos > 0;
+    }
+
+    /** Whether the instances of the warm-up come on top of {@link Key#INSTANCES}. */
+    public boolean addsWarmUp() {
+        return hasWarmUp() && !warmsUpWithin;
+    }
+
+    /** How many instances a run can have, if {@link Key#INSTANCES} is this. */
+    public int mostInstances(int instances) {
+        if (!addsWarmUp()) {
+            return instances;
+        }
+        return (int) Math.min(MAX_INSTANCES, warmNanos > 0 ? Long.MAX_VALUE : (long) instances + warmInstances);
     }
 
     /** Whether an instance may still be proposed at this time. */

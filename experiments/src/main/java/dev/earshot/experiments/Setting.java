@@ -37,7 +37,8 @@ public final class Setting {
     public Setting with(Map<Key, String> others) {
         Map<Key, String> changed = new LinkedHashMap<>(texts);
         changed.putAll(others);
-        Parameters.Reading reading = new Parameters.Reading(changed, (text, n) -> protocol(), models);
+        Parameters.Reading reading =
+                new Parameters.Reading(changed, parameters.design().warmsUpWithin(), (text, n) -> protocol(), models);
         Parameters read = reading.parameters();
         reading.problems.forEach((key, problem) -> {
             throw new IllegalArgumentException(key.word() + ": " + problem);

@@ -241,10 +241,8 @@ final class CompareCommand extends Question {
             return "the " + (ofFirst ? "first" : "second") + " is not ranked, since only "
                     + (ofFirst ? one.first() : one.second()).finished().text();
         }
-        boolean isUnmeasured = Stream.of(one.first(), one.second())
-                .anyMatch(runs -> runs.pool().isEmpty() && !runs.lacksHistograms());
-        return isUnmeasured
-                ? "the runs without latencies ended within their warm-up; shorten that, or raise instances or limit"
+        return one.first().isUnmeasured() || one.second().isUnmeasured()
+                ? "runs ended within their warm-up; run that study again with --replace, or with a shorter warm-up"
                 : ratio.remedy(threshold);
     }
 

@@ -26,6 +26,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
@@ -134,7 +135,7 @@ public final class ExperimentCommand extends Question implements Shardable {
                     LegacyDefaults.ALL.stream()
                             .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
                             .toList(),
-                    entries);
+                    WarmUpRule.BEFORE.under(entries));
             return shard(
                     console, ExperimentShards.making(experiment, shard.get().count()), named, shard.get(), relative);
         } else if (shards.isPresent()) {

@@ -13,6 +13,7 @@ import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.file.ExperimentFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.run.Origin;
@@ -82,7 +83,7 @@ final class ExperimentLoader {
         return read(
                 console,
                 classPath,
-                LegacyDefaults.under(LegacyDefaults.ALL, entries),
+                LegacyDefaults.under(LegacyDefaults.ALL, WarmUpRule.WITHIN.under(entries)),
                 names(entries, Key.RULES) ? DelayFileRules.STORED_STUDY : DelayFileRules.RELEASE_0_5);
     }
 
@@ -98,7 +99,7 @@ final class ExperimentLoader {
         Experiment experiment = read(
                 console,
                 classPath,
-                LegacyDefaults.under(kept, entries),
+                LegacyDefaults.under(kept, Origin.warmsUpWithin(out) ? WarmUpRule.WITHIN.under(entries) : entries),
                 kept.contains(Map.entry(Key.RULES, Key.RULES.ifUnnamed()))
                         ? DelayFileRules.RELEASE_0_5
                         : DelayFileRules.STORED_STUDY);

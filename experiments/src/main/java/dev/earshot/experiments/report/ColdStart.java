@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ColdStart {
     /** What a report says of such runs. */
     public static final String NOTE =
-            "a learning timeout starts each run at its maximum; to leave out the instances in which it learns, raise instances and set warm-up";
+            "a learning timeout starts each run at its maximum; to leave out the instances in which it learns, set warm-up";
 
     private static final Pattern LEARNING = Pattern.compile("\\b(adaptive|jacobson|chen|phi)\\(");
 

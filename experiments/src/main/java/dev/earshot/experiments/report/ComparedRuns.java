@@ -40,6 +40,7 @@ public final class ComparedRuns {
     final Set<Long> shared;
 
     private final Optional<PooledLatencies> pool;
+    private final boolean finishesWithinWarmUp;
     private final boolean mayStall;
     private final long watched;
     private final FinishedRuns finished;
@@ -98,6 +99,7 @@ public final class ComparedRuns {
         this.stalls = runs.stalls;
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
+        this.finishesWithinWarmUp = runs.instances.anyFinishedWithinWarmUp();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
         this.finished = runs.finished;
@@ -125,6 +127,11 @@ public final class ComparedRuns {
     /** The latencies of all instances; empty if there are none, or histograms are lacking. */
     public Optional<PooledLatencies> pool() {
         return pool;
+    }
+
+    /** Whether the warm-up took all instances of all runs or, in a stored study, of the faster ones. */
+    public boolean isUnmeasured() {
+        return finishesWithinWarmUp || (pool.isEmpty() && !lacksHistograms);
     }
 
     /** Whether runs of an earlier release kept only the medians of their instances. */

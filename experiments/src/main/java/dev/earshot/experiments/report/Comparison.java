@@ -201,8 +201,7 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
     /** A warm-up that took all instances leaves no run to compare. */
     private static boolean hasTooFewRuns(Compared one, double risk) {
         return Difference.least(one.first().runs(), one.second().runs()) > risk
-                || Stream.of(one.first(), one.second())
-                        .anyMatch(runs -> runs.onlyPooled && runs.pool().isEmpty());
+                || Stream.of(one.first(), one.second()).anyMatch(ComparedRuns::isUnmeasured);
     }
 
     /**
@@ -325,7 +324,9 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
                 List<String> texts = new ArrayList<>(columns.get().texts(row));
                 boolean counted = texts.get(Key.DURATION.ordinal()).equals(Key.DURATION.byDefault());
                 double part = run.measured().get(Metric.DECIDED)
-                        / (counted ? instances(texts) : run.measured().get(Metric.PROPOSED));
+                        / (counted
+                                ? run.measured().planned(instances(texts))
+                                : run.measured().get(Metric.PROPOSED));
                 if (!(part >= 0 && part <= 1)) {
                     throw broken(file, line);
                 }

@@ -26,13 +26,15 @@ import java.util.stream.Stream;
  * @param latencies of all their instances after the warm-up; see {@link PooledRuns#pool()} for when it is empty
  * @param throughput all their decisions over all their time, per second
  * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
+ * @param finishesWithinWarmUp see {@link PooledRuns#anyFinishedWithinWarmUp}; the setting may then be the fastest
  */
 public record SettingSummary(
         Setting setting,
         List<Run> runs,
         Optional<PooledLatencies> latencies,
         Optional<Interval> throughput,
-        boolean lacksHistograms) {
+        boolean lacksHistograms,
+        boolean finishesWithinWarmUp) {
     /** Copies the list. */
     public SettingSummary {
         runs = List.copyOf(runs);
@@ -46,7 +48,8 @@ public record SettingSummary(
         if (latencies.isPresent() && setting.parameters().load().rate() == 0) {
             throughput = throughput.map(latencies.get()::allowingStalls);
         }
-        return new SettingSummary(setting, runs, latencies, throughput, all.lacksHistograms());
+        return new SettingSummary(
+                setting, runs, latencies, throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
     }
 
     /** How many of its runs finished. */
@@ -66,15 +69,6 @@ public record SettingSummary(
     /** What a table says of it, if it is not ranked. */
     public String whyLeftOut() {
         return "left out" + (finishes() ? "" : ": " + finished().text());
-    }
-
-    /** Whether one of its runs was done with its instances before the warm-up was over. It may then be the fastest. */
-    public boolean finishesWithinWarmUp() {
-        return latencies.isEmpty()
-                && !lacksHistograms
-                && setting.parameters().design().duration() == 0
-                && !runs.stream().allMatch(run -> run.measured().get(Metric.CUT_OFF) > 0)
-                && finishes();
     }
 
     /** Whether its load has steps, and its runs are known to stop proposing before the first. */
@@ -157,7 +151,8 @@ public record SettingSummary(
         return setting.parameters().design().duration() > 0
                 ? values(Metric.PROPOSED)
                 : runs.stream()
-                        .mapToDouble(run -> setting.parameters().instances())
+                        .mapToDouble(run ->
+                                run.measured().planned(setting.parameters().instances()))
                         .toArray();
     }
 

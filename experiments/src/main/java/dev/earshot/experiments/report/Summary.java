@@ -3,6 +3,7 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
@@ -249,9 +250,12 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         if (lacksHistograms()) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }
+        if (experiment.warmsUp(WarmUpRule.WITHIN)) {
+            notes.add("the warm-up of this study is that of 0.8.0, which uses up instances and can bias the figures;"
+                    + " --replace measures them anew, after the warm-up");
+        }
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
-            notes.add(
-                    "where latencies are missing, a run ended within its warm-up; shorten that, or raise instances or limit");
+            notes.add("where latencies are missing, no instance came after the warm-up; shorten that, or raise limit");
         }
         experiment.until().ifPresent(rule -> {
             long open = settings.stream()

@@ -126,6 +126,11 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         return hasEndedEarly;
     }
 
+    /** When it had the results that end it. */
+    long endedAt() {
+        return last;
+    }
+
     /** Runs the action, in the middle of an event, when the instance becomes {@linkplain #isOver over}. */
     void whenOver(Runnable action) {
         whenOver = action;

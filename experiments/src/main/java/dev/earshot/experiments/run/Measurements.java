@@ -32,6 +32,9 @@ public final class Measurements {
     /** The place of the overridden instances, with which the columns of 0.8.0 end. */
     static final int OVERRIDDEN_AT = SERIES_AT + ResultOriginsColumns.WITHOUT_SIDELINED.size();
 
+    /** The place of the sidelined processes, with which the columns of layout 6 end. */
+    static final int SIDELINED_AT = SERIES_AT + ResultOriginsColumns.NAMES.size();
+
     /** The names under which they are stored. */
     public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES);
 
@@ -101,15 +104,18 @@ public final class Measurements {
                 new ArrayList<>(Stream.of(Metric.values()).map(text).toList());
         texts.add(HISTOGRAM_AT, histogram);
         texts.add(SERIES_AT, series);
-        texts.addAll(origins);
+        texts.addAll(SERIES_AT + 1, origins);
         return List.copyOf(texts);
     }
 
     /**
-     * The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. Layout 5 says all there is to say of a run
-     * that sidelined nobody.
+     * The version of the {@linkplain Rows#LAYOUT layout} that it was measured for. Layout 5 says all there is to say of a
+     * stored run that sidelined nobody.
      */
     int layout() {
+        if (!Double.isNaN(get(Metric.LONGEST_GAP))) {
+            return 7;
+        }
         if (origins.isComplete() && !origins.sidelined().isEmpty()) {
             return 6;
         }
@@ -142,6 +148,11 @@ public final class Measurements {
     /** Whether nothing hangs: the run decided all that it proposed, or was still deciding at its limit. */
     public boolean isFinished() {
         return get(Metric.DECIDED) >= get(Metric.PROPOSED) || get(Metric.CUT_OFF) > 0;
+    }
+
+    /** How many instances the run was to have, with a warm-up that came before these. */
+    public double planned(double instances) {
+        return instances + (Double.isNaN(get(Metric.WARM_UP)) ? 0 : get(Metric.WARM_UP));
     }
 
     /** The value. */

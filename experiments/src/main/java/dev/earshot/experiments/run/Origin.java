@@ -2,6 +2,7 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,11 +11,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Where runs come from: the experiment, its code, and the machine where that matters. */
 public final class Origin {
     /** What stands before the name of each code or file. */
     static final String CONTENT_OF = "content of ";
+
+    /** More than the largest grid has: a line for each key, and one for each value that names code or a file. */
+    private static final int MAX_LINES = 200_000;
 
     /** Hashed on first use, and once. */
     private static final class Code {
@@ -40,6 +45,9 @@ public final class Origin {
         StringBuilder text =
                 new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
         experiment.namedAxes().forEach((key, values) -> line(text, key.word(), values));
+        if (experiment.warmsUp(WarmUpRule.BEFORE)) {
+            line(text, WarmUpRule.KEY, WarmUpRule.BEFORE.word());
+        }
         if (experiment.settings().stream()
                 .anyMatch(setting -> setting.parameters().real())) {
             // what is measured in real time is measured of this machine
@@ -83,17 +91,45 @@ public final class Origin {
 
     /** Whether the folder has a study in which the key has just this value. */
     public static boolean has(Path folder, Key key, String value) {
-        List<String> named = new ArrayList<>();
+        List<String> lines = lines(folder);
+        return !lines.isEmpty()
+                && value(lines, key.word())
+                        .map(List.of(value).toString()::equals)
+                        .orElse(!key.isNamed(List.of(value)));
+    }
+
+    /** Whether the folder has a study with a warm-up that is {@link WarmUpRule#WITHIN} its instances. */
+    public static boolean warmsUpWithin(Path folder) {
+        List<String> lines = lines(folder);
+        return value(lines, Key.WARM_UP.word()).isPresent()
+                && value(lines, WarmUpRule.KEY).isEmpty();
+    }
+
+    /** What the lines of an origin say after this name. */
+    static Optional<String> value(List<String> lines, String name) {
+        return lines.stream()
+                .filter(line -> line.startsWith(name + ": "))
+                .map(line -> line.substring(name.length() + 2))
+                .findFirst();
+    }
+
+    private static List<String> lines(Path folder) {
         try {
-            ResultLineReader.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
-                if (line.startsWith(key.word() + ": ")) {
-                    named.add(line);
-                }
-            });
+            return read(folder);
         } catch (IOException e) {
             // there is no study, or opening the folder reports why it cannot be read
-            return false;
+            return List.of();
         }
-        return named.isEmpty() ? !key.isNamed(List.of(value)) : named.contains(key.word() + ": " + List.of(value));
+    }
+
+    /** The lines of the origin that is stored in the folder. */
+    static List<String> read(Path folder) throws IOException {
+        List<String> lines = new ArrayList<>();
+        ResultLineReader.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
+            if (number <= MAX_LINES) {
+                lines.add(line);
+            }
+        });
+        return lines;
     }
 }

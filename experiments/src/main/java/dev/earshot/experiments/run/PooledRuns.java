@@ -75,7 +75,7 @@ public final class PooledRuns {
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
             throughput.add(run.seed(), (double) latencies.decided(), measured.get(Metric.MEASURED) / 1e9);
             anyFinishedWithinWarmUp |= latencies.count() == 0
-                    && measured.get(Metric.MEASURED) <= 0
+                    && Double.isNaN(measured.get(Metric.WARM_UP))
                     && measured.get(Metric.DECIDED) == (double) instances;
             return;
         }
@@ -114,11 +114,16 @@ public final class PooledRuns {
     }
 
     /**
-     * The latencies; empty if histograms are lacking, or the warm-up took all instances. They are also empty if any run
-     * finished within the warm-up, since the remaining runs are then the slow ones.
+     * Whether the warm-up of a stored study used up all instances of some run. The figures are then those of the slower
+     * runs alone.
      */
+    public boolean anyFinishedWithinWarmUp() {
+        return anyFinishedWithinWarmUp;
+    }
+
+    /** The latencies; empty if histograms are lacking, or no instance came after the warm-up. */
     public Optional<PooledLatencies> pool() {
-        return anyFinishedWithinWarmUp ? Optional.empty() : pool(Rows.LAYOUT);
+        return pool(Rows.LAYOUT);
     }
 
     /**
@@ -149,8 +154,8 @@ public final class PooledRuns {
         return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
     }
 
-    /** All decisions over all the time, per second; of no runs if one finished within the warm-up. */
+    /** All decisions over all the time, per second. */
     public RatioEstimator throughput() {
-        return anyFinishedWithinWarmUp ? new RatioEstimator() : throughput;
+        return throughput;
     }
 }

@@ -130,10 +130,13 @@ final class RealRun {
         return down;
     }
 
+    private int mostOpen() {
+        return Math.max(GroupBuilder.MOST_INSTANCES, parameters.design().mostInstances(parameters.instances()));
+    }
+
     Measurements run() throws InterruptedException {
         List<ProcessStatus> status;
-        int most = Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances());
-        try (FaultyGroup faulty = new FaultyGroup(parameters, drawn, faults, coins, most)) {
+        try (FaultyGroup faulty = new FaultyGroup(parameters, drawn, faults, coins, mostOpen())) {
             Group<Object, Object> group = faulty.group();
             start = clock.getAsLong();
             faulty.begin();
@@ -161,7 +164,7 @@ final class RealRun {
         try (ProcessGroup group = ProcessGroup.start(
                 setting,
                 seed,
-                Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances()),
+                mostOpen(),
                 Collections.nCopies(
                         WARM_UP,
                         ProposedInputs.of(
@@ -197,7 +200,7 @@ final class RealRun {
     private Measurements measured(Traffic traffic) {
         long limit = parameters.limit().toNanos();
         closeTrailing();
-        long unproposed = parameters.load().rate() > 0 && hasMore(arrival) ? arrival : limit;
+        long unproposed = parameters.load().rate() > 0 && totals.hasMore(arrival) ? arrival : limit;
         totals.ends(open.isEmpty() ? unproposed : open.get(0).at());
         open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
         omitted();
@@ -222,7 +225,7 @@ final class RealRun {
         Set<Due> inWindow = new HashSet<>();
         while (true) {
             long now = now();
-            boolean more = hasMore(parameters.load().rate() > 0 ? arrival : now);
+            boolean more = totals.hasMore(parameters.load().rate() > 0 ? arrival : now);
             if ((ended == proposed && !more) || now >= limit || failed.getAsBoolean()) {
                 return;
             }
@@ -244,10 +247,6 @@ final class RealRun {
         }
     }
 
-    private boolean hasMore(long at) {
-        return proposed < parameters.instances() && parameters.design().proposesAt(at);
-    }
-
     private long now() {
         return clock.getAsLong() - start;
     }
@@ -262,15 +261,15 @@ final class RealRun {
     /** Those that were due before the limit and are not proposed any more are undecided, too. */
     private void omitted() {
         while (parameters.load().rate() > 0
-                && hasMore(arrival)
+                && totals.hasMore(arrival)
                 && arrival < parameters.limit().toNanos()) {
-            totals.undecided(proposed + 1L, arrival, Double.POSITIVE_INFINITY, change);
+            totals.undecided(totals.propose(arrival), arrival, Double.POSITIVE_INFINITY, change);
             next();
         }
     }
 
     private Due proposeOne(Proposals group, long at) {
-        Due due = new Due(proposed + 1L, at);
+        Due due = new Due(totals.propose(at), at);
         List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
         open.add(due);
         AtomicInteger results = new AtomicInteger();
@@ -368,6 +367,7 @@ final class RealRun {
         } else {
             totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
         }
+        totals.reportedBefore(open.isEmpty() ? end.due().at() : open.get(0).at());
         count(ResultOrigins.of(end.decisions()), record);
     }
 

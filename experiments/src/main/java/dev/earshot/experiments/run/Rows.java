@@ -18,7 +18,7 @@ public final class Rows {
     /**
      * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0.
      */
-    static final int LAYOUT = 6;
+    static final int LAYOUT = 7;
 
     /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
     private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
@@ -81,7 +81,10 @@ public final class Rows {
             fields.addAll(measured.subList(Measurements.FELL_BACK_AT + 1, Measurements.OVERRIDDEN_AT + 1));
         }
         if (layout >= 6) {
-            fields.addAll(measured.subList(Measurements.OVERRIDDEN_AT + 1, measured.size()));
+            fields.addAll(measured.subList(Measurements.OVERRIDDEN_AT + 1, Measurements.SIDELINED_AT + 1));
+        }
+        if (layout >= 7) {
+            fields.addAll(measured.subList(Measurements.SIDELINED_AT + 1, measured.size()));
         }
         return String.join(",", fields);
     }

@@ -1,6 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.experiments.statistics.LatencyHistogram;
@@ -36,6 +37,12 @@ final class RunTotals {
     /** When the first instance after the warm-up was proposed. */
     private long warmAt = Long.MAX_VALUE;
 
+    /** The instances that were proposed or due, and how many of them belong to the warm-up. */
+    private long proposals;
+
+    private long warmUpProposals;
+    private final LongestGap gap = new LongestGap();
+
     private long lastWarmDecision;
     private Consumer<String> rows;
 
@@ -51,6 +58,9 @@ final class RunTotals {
     RunTotals(Parameters parameters) {
         this.parameters = parameters;
         this.series = parameters.design().duration() > 0 ? new TimeSeries() : null;
+        if (parameters.design().warmInstances() == 0) {
+            gap.startAt(parameters.design().warmNanos());
+        }
     }
 
     private void plot(long at, TimeSeries.Sum sum, double value) {
@@ -80,8 +90,36 @@ final class RunTotals {
         cutOff = !parameters.design().former() && decided > 0 && decided == count && !overdue;
     }
 
+    /** Whether the run is to have a further instance, which is due at this time. */
+    boolean hasMore(long at) {
+        return proposals < parameters.instances() + addedWarmUp()
+                && parameters.design().proposesAt(at);
+    }
+
+    /** A further instance is proposed, or due, at this time; its number, counted from 1. */
+    long propose(long at) {
+        RunDesign design = parameters.design();
+        if (design.isWarmUp(++proposals, at)) {
+            warmUpProposals++;
+        } else if (design.warmInstances() > 0 && proposals == warmUpProposals + 1) {
+            gap.startAt(at);
+        }
+        return proposals;
+    }
+
+    /** Every instance that ends before this time has been reported. */
+    void reportedBefore(long time) {
+        gap.settleBefore(time);
+    }
+
+    /** The instances of the warm-up that come on top of the others, as far as they are known. */
+    private long addedWarmUp() {
+        RunDesign design = parameters.design();
+        return design.addsWarmUp() ? Math.max(design.warmInstances(), warmUpProposals) : 0;
+    }
+
     private long planned() {
-        return series == null ? parameters.instances() : count;
+        return series == null ? parameters.instances() + addedWarmUp() : count;
     }
 
     /** Hands over a row for each instance as it ends. */
@@ -125,6 +163,7 @@ final class RunTotals {
             rounds.add(executedRounds);
         }
         lastDecision = Math.max(lastDecision, last);
+        gap.add(last);
         if (change >= proposed && change <= last) {
             afterChange.add((double) last - change);
         }
@@ -217,6 +256,10 @@ final class RunTotals {
                 .set(Metric.NOTICES, traffic.notices() / decisions)
                 .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
                 .set(Metric.CUT_OFF, cutOff ? planned() - decided : 0)
+                .set(Metric.WARM_UP, parameters.design().addsWarmUp() ? addedWarmUp() : Double.NaN)
+                .set(
+                        Metric.LONGEST_GAP,
+                        gap.until(decided == count ? 0 : parameters.limit().toNanos()))
                 .series(series)
                 .origins(origins)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
@@ -235,7 +278,7 @@ final class RunTotals {
         if (parameters.load().rate() == 0 && series == null && !cutOff) {
             // in a closed loop, an instance that hangs would otherwise hide all that wait behind it
             afterWarmUp.addUndecided(
-                    parameters.instances() - Math.max(count, parameters.design().warmInstances()), 0);
+                    planned() - Math.max(count, parameters.design().warmInstances()), 0);
         }
         LatencyHistogram all = afterWarmUp.latencies();
         long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
@@ -249,14 +292,17 @@ final class RunTotals {
                 .set(Metric.MEASURED, Math.max(0, end - startOfMeasuring(all)));
     }
 
-    /** The first proposal after the warm-up, unless an instance of the warm-up has hung and held it back. */
+    /**
+     * The first proposal after the warm-up. Stored studies count from the end of the warm-up if one of its instances has
+     * hung and held that proposal back.
+     */
     private long startOfMeasuring(LatencyHistogram measured) {
         long warmUp = parameters.design().warmNanos();
         if (warmAt == Long.MAX_VALUE) {
             return Math.max(lastDecision, warmUp);
         }
         boolean wasHeldBack = warmUp > 0 && parameters.load().rate() == 0 && warmAt - warmUp > 2 * measured.at(1);
-        return wasHeldBack ? warmUp : warmAt;
+        return wasHeldBack && parameters.design().warmsUpWithin() ? warmUp : warmAt;
     }
 
     private static double phases(double rounds, RoundOrder order) {

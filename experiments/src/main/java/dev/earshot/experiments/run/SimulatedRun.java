@@ -1,6 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
@@ -54,7 +55,6 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final long limit;
     private final long change;
     private BrokenRun broken;
-    private int proposed;
     private final MessageMeter meter;
     /** When the next instance is due, in an open loop. */
     private long arrival;
@@ -96,9 +96,8 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         }
         while (!isOver() && !stop.getAsBoolean() && simulation.advance(limit)) {
             for (int i = 0; closed() && parameters.load().rate() == 0 && proposeMore(); i++) {
-                if (i == MAX_AT_ONCE && parameters.design().duration() > 0) {
-                    throw new RefusedException(
-                            "instances take no time, so the duration never ends; give a delay or a rate");
+                if (i == MAX_AT_ONCE) {
+                    requireCountedInstances();
                 }
                 simulation.settle();
             }
@@ -107,6 +106,15 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         totals.ends(open.isEmpty() ? limit : open.get(0).proposed);
         open.forEach(this::close);
         return totals.measured(Traffic.of(meter, simulation.counts()));
+    }
+
+    /** Time stands still, so only a number of instances can end the run. */
+    private void requireCountedInstances() {
+        RunDesign design = parameters.design();
+        if (design.duration() > 0 || (design.addsWarmUp() && now() < design.warmNanos())) {
+            throw new RefusedException("instances take no time, so the "
+                    + (design.duration() > 0 ? "duration" : "warm-up") + " never ends; give a delay or a rate");
+        }
     }
 
     /** The time now, in virtual nanoseconds. */
@@ -133,7 +141,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     }
 
     private boolean hasMore() {
-        return proposed < parameters.instances() && parameters.design().proposesAt(Math.max(arrival, now()));
+        return totals.hasMore(Math.max(arrival, now()));
     }
 
     /** Whether instances have come to their end. */
@@ -155,7 +163,18 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
                 some = true;
             }
         }
+        if (some) {
+            totals.reportedBefore(earliestUnreported());
+        }
         return some;
+    }
+
+    /** No instance that the totals have yet to hear of ends before this time. Trailing ones are in the order of their ends. */
+    private long earliestUnreported() {
+        long ofOpen = open.isEmpty() ? now() : open.get(0).proposed;
+        return trailing.isEmpty()
+                ? ofOpen
+                : Math.min(ofOpen, trailing.iterator().next().endedAt());
     }
 
     private void close(MeasuredInstance<P> instance) {
@@ -178,15 +197,15 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
             }
             return true;
         }
-        int before = proposed;
+        int before = open.size();
         while (hasMore() && open.size() < parameters.load().at(now()).window()) {
             propose();
         }
-        return proposed > before;
+        return open.size() > before;
     }
 
     private void propose() {
-        long number = ++proposed;
+        long number = totals.propose(now());
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,
                 parameters,
