@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param seed from which all seeds come
  * @param until when a setting may have fewer runs
  * @param x the key along which plots are drawn
+ * @param goal by which the values of x are ranked
  * @param settings all combinations, with the last key varying fastest
  * @param origins hashes of the code and user files that the runs depend on, by the name that refers to them
  * @param instanceRows whether a row is written for each instance
@@ -30,6 +32,7 @@ public record Experiment(
         long seed,
         Optional<StoppingRule> until,
         Key x,
+        LatencyStatistic goal,
         List<Setting> settings,
         Map<String, String> origins,
         boolean instanceRows) {

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
@@ -22,7 +23,7 @@ final class ExperimentReader {
 
     /** What an experiment has besides the keys of its grid. */
     private static final List<String> OTHERS =
-            List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows", WarmUpRule.KEY);
+            List.of("experiment", "question", "repetitions", "seed", "until", "x", "goal", "rows", WarmUpRule.KEY);
 
     /** More settings than anybody means. */
     private static final long MOST_SETTINGS = 100_000;
@@ -89,6 +90,7 @@ final class ExperimentReader {
                 "",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
                 StoppingRule.ALLOWED);
+        LatencyStatistic goal = single("goal", "mean", LatencyStatistic::of, "mean, a quantile such as p99, or gap");
         Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
         warmsUpWithin = WarmUpRule.WITHIN
                 == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), WarmUpRule::parse, "before or within");
@@ -99,7 +101,8 @@ final class ExperimentReader {
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
-        return new Experiment(name, question, axes, repetitions, seed, until, x, settings, origins(settings), rows);
+        return new Experiment(
+                name, question, axes, repetitions, seed, until, x, goal, settings, origins(settings), rows);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
  * @param within the relative error, above 0
  */
 public record StoppingRule(LatencyStatistic statistic, double within) {
-    static final String ALLOWED = "mean or a quantile, and how exactly it is to be known, as in p50 within 5%";
+    static final String ALLOWED = "mean, gap or a quantile, and how exactly it is to be known, as in p50 within 5%";
     private static final Pattern FORM =
-            Pattern.compile("(mean|p[0-9]{1,2}(?:\\.[0-9]{1,4})?)\\s+within\\s+([0-9.]+)\\s*%");
+            Pattern.compile("(mean|gap|p[0-9]{1,2}(?:\\.[0-9]{1,4})?)\\s+within\\s+([0-9.]+)\\s*%");
 
     static StoppingRule of(String text) {
         Matcher form = FORM.matcher(text.replace(',', '.'));

@@ -74,6 +74,30 @@ final class CompareCommand extends Question {
             description = "A key in which the two may differ, such as engine or timeout; may be given several times.")
     List<Key> ignored = List.of();
 
+    @Option(
+            names = "--goal",
+            paramLabel = "STATISTIC",
+            defaultValue = "mean",
+            description = "With p50, p90, p99, p99.9 or gap, only that figure is judged, besides decisions and claims;"
+                    + " gap is the longest gap between decisions (default: mean).")
+    String goal = "mean";
+
+    private Comparison withGoal(Comparison comparison) {
+        LatencyStatistic statistic = TuneCommand.statistic(goal);
+        Criterion criterion = Criterion.of(statistic)
+                .orElseThrow(() -> new InputException(
+                        "--goal " + goal + " cannot be compared; give mean, p50, p90, p99, p99.9 or gap"));
+        for (Compared one : comparison.settings()) {
+            boolean inFirst = one.first().sample(statistic).isPresent();
+            if (criterion != Criterion.MEAN
+                    && !(inFirst && one.second().sample(statistic).isPresent())) {
+                throw new InputException((inFirst ? second : first) + " has runs without a " + statistic.words()
+                        + ", since they are of an earlier release or ended within their warm-up; run that study again");
+            }
+        }
+        return comparison.withGoal(criterion);
+    }
+
     private boolean isInEither(Console console, Key key, String value) {
         return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), key, value));
     }
@@ -116,6 +140,7 @@ final class CompareCommand extends Question {
                             .collect(Collectors.joining(" --ignore ", " ", ""))
                             .stripTrailing());
         }
+        comparison = withGoal(comparison);
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
         Map<Compared, CostRatio> open = comparison.undecided(threshold);
         int undecided = open.size();
@@ -127,6 +152,7 @@ final class CompareCommand extends Question {
         figures.put("undecided", undecided);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("threshold", threshold);
+        data.put("goal", goal);
         List<Map<String, Object>> settings = new ArrayList<>();
         for (Compared one : comparison.settings()) {
             Map<String, Object> setting = data(one, worse.getOrDefault(one, Set.of()));
@@ -153,10 +179,10 @@ final class CompareCommand extends Question {
         return worse.containsKey(one) ? Verdict.WORSE : open.containsKey(one) ? Verdict.CANNOT_TELL : Verdict.AS_GOOD;
     }
 
-    /** Better is a case of as good: the mean has fallen by more than the threshold. */
+    /** Better is a case of as good: the goal has fallen by more than the threshold, or runs have ceased to hang. */
     private boolean isBetter(Comparison comparison, Compared one, Verdict verdict) {
-        CostRatio mean = comparison.ratios(one).get(Criterion.MEAN);
-        return verdict == Verdict.AS_GOOD && mean != null && mean.isGain(threshold);
+        CostRatio ratio = comparison.ratios(one).get(comparison.goal());
+        return verdict == Verdict.AS_GOOD && (one.endsHanging() || (ratio != null && ratio.isGain(threshold)));
     }
 
     /** A ratio with its answer, as data. */
@@ -206,14 +232,15 @@ final class CompareCommand extends Question {
             text.append(ofAllInstances(one));
             Map<Criterion, CostRatio> ratios = comparison.ratios(one);
             String shown = ratios.entrySet().stream()
-                    .filter(it -> it.getKey() == Criterion.MEAN
+                    .filter(it -> it.getKey() == comparison.goal()
                             || !one.isPooled()
                             || criteria.contains(it.getKey())
                             || (it.getValue().equals(open.get(one))
                                     && it.getValue().verdict(threshold) == Verdict.CANNOT_TELL))
                     .map(it -> name(it.getKey()) + " " + it.getValue().text())
                     .collect(Collectors.joining(", "));
-            boolean byRatio = criteria.isEmpty() || criteria.stream().anyMatch(ratios::containsKey);
+            boolean byRatio =
+                    criteria.isEmpty() ? !one.endsHanging() : criteria.stream().anyMatch(ratios::containsKey);
             Verdict verdict = verdict(one, worse, open);
             text.append("          " + (isBetter(comparison, one, verdict) ? "better" : verdict.words())
                     + (byRatio ? ":" : " by the figures below;") + " ratio of " + shown
@@ -225,6 +252,7 @@ final class CompareCommand extends Question {
                     .append(" -> ")
                     .append(figure(one.second(), criterion))
                     .append('\n'));
+            unranked(one).forEach(line -> text.append(line.indent(10)));
             help(one).forEach(line -> text.append(line.indent(10)));
             Optional<String> unsafeWinner = verdict == Verdict.WORSE
                     ? UnsafeProtocols.warning(one.first(), comparison.allFirst())
@@ -237,9 +265,7 @@ final class CompareCommand extends Question {
 
     private String remedy(Compared one, CostRatio ratio) {
         if (one.isOneSided()) {
-            boolean ofFirst = !one.first().finished().suffice();
-            return "the " + (ofFirst ? "first" : "second") + " is not ranked, since only "
-                    + (ofFirst ? one.first() : one.second()).finished().text();
+            return "more runs would tell whether one side hangs more often";
         }
         return one.first().isUnmeasured() || one.second().isUnmeasured()
                 ? "runs ended within their warm-up; run that study again with --replace, or with a shorter warm-up"
@@ -258,6 +284,17 @@ final class CompareCommand extends Question {
                 .flatMap(one -> side.apply(one).values(key).stream())
                 .distinct()
                 .collect(Collectors.joining(" and "));
+    }
+
+    private static List<String> unranked(Compared one) {
+        List<String> lines = new ArrayList<>();
+        if (!one.first().finished().suffice()) {
+            lines.add("the first cannot be ranked: " + one.first().finished().text());
+        }
+        if (!one.second().finished().suffice()) {
+            lines.add("the second cannot be ranked: " + one.second().finished().text());
+        }
+        return lines;
     }
 
     /** The runtime's help on each side. */
@@ -289,13 +326,16 @@ final class CompareCommand extends Question {
 
     private static String ofAllInstances(Compared one) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "decisions/s"));
+        rows.add(List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "longest gap", "decisions/s"));
         for (ComparedRuns runs : List.of(one.first(), one.second())) {
             List<String> row = new ArrayList<>(List.of(rows.size() == 1 ? "first" : "second"));
             LatencyStatistic.REPORTED.forEach(statistic -> row.add(runs.pool()
                     .map(pool -> ExperimentAnswer.LATENCY.estimate(pool, statistic))
                     .orElse("-")));
             row.add(runs.pool().map(ExperimentAnswer.LATENCY::max).orElse("-"));
+            row.add(runs.sample(LatencyStatistic.GAP)
+                    .map(gaps -> ExperimentAnswer.LATENCY.estimate(gaps, LatencyStatistic.GAP))
+                    .orElse("-"));
             row.add(Double.isNaN(runs.throughput()) ? "-" : NumberText.number(runs.throughput()));
             rows.add(row);
         }
@@ -352,10 +392,10 @@ final class CompareCommand extends Question {
             case MEDIAN -> "median over runs " + millis(sample.median());
             case TAIL -> "p90 over runs " + millis(sample.tail());
             case TAIL_WITHIN -> "p99 within a run " + millis(sample.tailWithin());
-            case MEAN, P50, P90, P99, P999 ->
-                ExperimentAnswer.LATENCY.estimate(
-                                sample.pool().orElseThrow(),
-                                criterion.statistic().orElseThrow()) + " ms";
+            case MEAN, P50, P90, P99, P999, GAP -> {
+                LatencyStatistic statistic = criterion.statistic().orElseThrow();
+                yield ExperimentAnswer.LATENCY.estimate(sample.sample(statistic).orElseThrow(), statistic) + " ms";
+            }
             case THROUGHPUT -> NumberText.number(sample.throughput()) + "/s";
             case DECIDED -> NumberText.percent(sample.decided());
             case REFUTED -> sample.refuted() + " of " + Words.count(sample.runs(), "run");
@@ -404,6 +444,12 @@ final class CompareCommand extends Question {
         data.put(which + "_origins", ToldResults.data(sample.origins()));
         data.put(
                 which + "_instance_latency_ns", sample.pool().map(Summary::data).orElse(null));
+        data.put(
+                which + "_longest_gap_ns",
+                sample.sample(LatencyStatistic.GAP)
+                        .map(gaps -> Summary.data(gaps, LatencyStatistic.GAP))
+                        .orElse(null));
+        data.put(which + "_finished", sample.finished().finished());
         data.put(which + "_decisions_per_s", finite(sample.throughput()));
     }
 

@@ -154,6 +154,15 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         header.addAll(List.of("runs", "decided"));
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
+        LatencyStatistic goal = summary.experiment().goal();
+        boolean someGaps = summary.settings().stream().anyMatch(SettingSummary::hasGaps) && !goal.isGap();
+        if (someGaps) {
+            header.add(LatencyStatistic.GAP.words());
+        }
+        boolean otherGoal = !goal.equals(LatencyStatistic.MEAN);
+        if (otherGoal) {
+            header.add(heading(goal));
+        }
         header.addAll(List.of("median rounds", "median messages", "algorithm + signals + notices", "decisions/s"));
         boolean someOverridden =
                 summary.origins().overridden() > summary.origins().fellBack();
@@ -188,6 +197,16 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                             .orElse(""));
                 }
                 row.add(setting.latencies().map(LATENCY::max).orElse(""));
+            }
+            if (someGaps) {
+                row.add(setting.gaps()
+                        .map(gaps -> LATENCY.estimate(gaps, LatencyStatistic.GAP))
+                        .orElse(""));
+            }
+            if (otherGoal) {
+                row.add(setting.sample(goal)
+                        .map(sample -> LATENCY.interval(sample, goal))
+                        .orElse(""));
             }
             for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
@@ -227,6 +246,11 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + folder.resolve("report.html")
                 + "\n"
                 + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n" : "");
+    }
+
+    /** The heading of a column with the statistic and its interval. */
+    static String heading(LatencyStatistic statistic) {
+        return (statistic.isGap() ? statistic.words() : "latency " + statistic.name()) + " [95 %], ms";
     }
 
     private String rankings() {

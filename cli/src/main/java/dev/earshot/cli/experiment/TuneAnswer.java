@@ -115,22 +115,21 @@ final class TuneAnswer {
         return words.toString();
     }
 
-    private static PooledLatencies ofWinner(Tuner.Result result) {
+    private PooledLatencies ofWinner(Tuner.Result result) {
         return Objects.requireNonNull(result.points().get(result.winner().orElseThrow()))
-                .latencies()
+                .sample(goal)
                 .orElseThrow();
     }
 
     private String table(Tuner.Result result) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(
-                key.word(), "runs", "decided", "latency " + goal.name() + " [95 %], ms", "ratio to the best", ""));
+        rows.add(List.of(key.word(), "runs", "decided", ExperimentAnswer.heading(goal), "ratio to the best", ""));
         result.points()
                 .forEach((point, it) -> rows.add(List.of(
                         range.text(point),
                         "" + it.runs().size(),
                         NumberText.percent(it.decided().orElseThrow().estimate()),
-                        it.latencies()
+                        it.sample(goal)
                                 .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
                                 .orElse(""),
                         ratio(result, point).map(CostRatio::text).orElse(""),
@@ -160,7 +159,7 @@ final class TuneAnswer {
     private List<String> verdict(Tuner.Result result) {
         List<String> lines = new ArrayList<>(LatencyText.legend(
                 result.points().values().stream()
-                        .flatMap(it -> it.latencies().stream())
+                        .flatMap(it -> it.sample(goal).stream())
                         .toList(),
                 List.of(goal)));
         if (result.winner().isEmpty()) {
@@ -229,7 +228,8 @@ final class TuneAnswer {
         data.put("value", setting.setting().texts().getOrDefault(key, ""));
         data.put("runs", setting.runs().size());
         data.put("decided", setting.decided().orElseThrow().estimate());
-        setting.latencies().ifPresent(pool -> data.put("latency_ns", Summary.data(pool, goal)));
+        setting.sample(goal)
+                .ifPresent(pool -> data.put(goal.isGap() ? "longest_gap_ns" : "latency_ns", Summary.data(pool, goal)));
         Optional.ofNullable(ToldResults.data(setting.origins())).ifPresent(origins -> data.put("origins", origins));
         ratio.ifPresent(it -> data.put("ratio", CompareCommand.data(it, within)));
         return data;

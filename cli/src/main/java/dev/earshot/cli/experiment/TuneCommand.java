@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -63,9 +64,10 @@ final class TuneCommand extends Question {
     @Option(
             names = "--goal",
             paramLabel = "STATISTIC",
-            defaultValue = "mean",
-            description = "What to minimise: mean, or a quantile such as p99 (default: mean).")
-    String goal = "mean";
+            description = "What to minimise: mean, a quantile such as p99, or gap for the longest gap between decisions"
+                    + " (default: the file's goal, or mean).")
+    @Nullable
+    String goal;
 
     @Option(
             names = "--within",
@@ -101,10 +103,11 @@ final class TuneCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        LatencyStatistic statistic = statistic();
+        Optional<LatencyStatistic> chosen = Optional.ofNullable(goal).map(TuneCommand::statistic);
         List<SettingLine> entries = ExperimentLoader.entries(console, file, settings);
         Experiment whole = ExperimentLoader.read(console, classPath, entries);
         SettingOptions.noteFilesRead(console, whole);
+        LatencyStatistic statistic = chosen.orElse(whole.goal());
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
         int budget = budget(whole);
         Map<Key, List<String>> others = new LinkedHashMap<>(whole.axes());
@@ -176,7 +179,7 @@ final class TuneCommand extends Question {
         return runs;
     }
 
-    private LatencyStatistic statistic() {
+    static LatencyStatistic statistic(String goal) {
         try {
             return LatencyStatistic.of(goal);
         } catch (IllegalArgumentException e) {

@@ -5,6 +5,7 @@ import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
 import dev.earshot.experiments.statistics.RatioEstimator;
@@ -40,6 +41,7 @@ public final class ComparedRuns {
     final Set<Long> shared;
 
     private final Optional<PooledLatencies> pool;
+    private final Optional<PooledLatencies> gaps;
     private final boolean finishesWithinWarmUp;
     private final boolean mayStall;
     private final long watched;
@@ -99,6 +101,7 @@ public final class ComparedRuns {
         this.stalls = runs.stalls;
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
+        this.gaps = runs.instances.gaps();
         this.finishesWithinWarmUp = runs.instances.anyFinishedWithinWarmUp();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
@@ -127,6 +130,11 @@ public final class ComparedRuns {
     /** The latencies of all instances; empty if there are none, or histograms are lacking. */
     public Optional<PooledLatencies> pool() {
         return pool;
+    }
+
+    /** The sample that the statistic is taken of; empty if the runs lack it. */
+    public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
+        return statistic.isGap() ? gaps : pool;
     }
 
     /** Whether the warm-up took all instances of all runs or, in a stored study, of the faster ones. */

@@ -11,6 +11,7 @@ import dev.earshot.experiments.run.RunCsvHeader;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Difference;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
 import java.io.IOException;
@@ -36,8 +37,10 @@ import java.util.stream.Stream;
  * @param settings those that both have
  * @param allFirst the runs of each setting of the first one, also if the second lacks it
  * @param allSecond those of the second one
+ * @param goal what must be as good; beside any other than the mean, no further latency and no throughput is judged
  */
-public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond) {
+public record Comparison(
+        List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond, Criterion goal) {
     private static final double RISK = 0.05;
     private static final Set<Criterion> OF_SINGLE_RUNS =
             Set.of(Criterion.MEDIAN, Criterion.TAIL, Criterion.TAIL_WITHIN);
@@ -62,6 +65,11 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
         /** Whether just one side finished enough runs to be ranked. The speed of the other then says nothing. */
         public boolean isOneSided() {
             return first.finished().suffice() != second.finished().suffice();
+        }
+
+        /** Whether only the second can be ranked, and the first hangs significantly more often. */
+        public boolean endsHanging() {
+            return isOneSided() && first.finished().hangMoreThan(second.finished()) <= CostRatio.RISK;
         }
 
         /** Whether both have the latencies of all instances. */
@@ -104,7 +112,12 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
                         new Compared(setting, sample, other, Difference.between(sample.latencies, other.latencies)));
             }
         });
-        return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()));
+        return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()), Criterion.MEAN);
+    }
+
+    /** The same results, judged by a criterion that has a {@linkplain Criterion#statistic statistic}. */
+    public Comparison withGoal(Criterion other) {
+        return new Comparison(settings, allFirst, allSecond, other);
     }
 
     /** How many settings only the first one has. */
@@ -143,7 +156,9 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
         List<Question> byP = questions(threshold);
         double risk = RISK / byP.size();
         byP.removeIf(question -> OF_SINGLE_RUNS.contains(question.criterion())
-                && (question.setting().first().onlyPooled || question.setting().second().onlyPooled));
+                && (goal != Criterion.MEAN
+                        || question.setting().first().onlyPooled
+                        || question.setting().second().onlyPooled));
         settings.stream()
                 .filter(one -> !hasTooFewRuns(one, risk))
                 .forEach(one -> ratios(one).forEach((criterion, ratio) -> {
@@ -182,13 +197,12 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
         Set<Compared> worse = regressions(threshold).keySet();
         Map<Compared, CostRatio> open = new LinkedHashMap<>();
         for (Compared one : settings) {
-            if (worse.contains(one)) {
+            if (worse.contains(one) || one.endsHanging()) {
                 continue;
             }
             ratios(one).forEach((criterion, ratio) -> {
-                boolean matters = criterion == Criterion.MEAN
-                        || !one.isPooled()
-                        || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
+                boolean matters =
+                        criterion == goal || !one.isPooled() || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
                 boolean hangs = one.isOneSided() && !one.second().finished().suffice();
                 if (hasTooFewRuns(one, risk) || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
                     open.putIfAbsent(one, ratio);
@@ -209,8 +223,23 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
      * Without histograms, the mean of the runs' medians stands in for the mean.
      */
     public Map<Criterion, CostRatio> ratios(Compared one) {
-        Map<Criterion, CostRatio> ratios = new EnumMap<>(Criterion.class);
         double risk = CostRatio.RISK / settings.size();
+        Map<Criterion, CostRatio> ratios = goal == Criterion.MEAN ? ofAllFigures(one, risk) : ofGoal(one, risk);
+        if (one.second().repeats(one.first())) {
+            ratios.replaceAll((criterion, ratio) -> CostRatio.SAME);
+        }
+        return ratios;
+    }
+
+    private Map<Criterion, CostRatio> ofGoal(Compared one, double risk) {
+        LatencyStatistic statistic = goal.statistic().orElseThrow();
+        PooledLatencies first = one.first().sample(statistic).orElseThrow();
+        PooledLatencies second = one.second().sample(statistic).orElseThrow();
+        return new EnumMap<>(Map.of(goal, second.over(first, statistic, risk)));
+    }
+
+    private static Map<Criterion, CostRatio> ofAllFigures(Compared one, double risk) {
+        Map<Criterion, CostRatio> ratios = new EnumMap<>(Criterion.class);
         double lesser = risk / Criterion.values().length;
         if (!Double.isNaN(one.first().throughput() + one.second().throughput())) {
             ratios.put(
@@ -232,14 +261,11 @@ public record Comparison(List<Compared> settings, List<ComparedRuns> allFirst, L
             for (Criterion criterion : Criterion.values()) {
                 criterion
                         .statistic()
-                        .filter(it -> !first.hasTooFew(it) && !second.hasTooFew(it))
+                        .filter(it -> !it.isGap() && !first.hasTooFew(it) && !second.hasTooFew(it))
                         .ifPresent(it -> ratios.put(criterion, second.over(first, it, it.isMean() ? risk : lesser)));
             }
         } else {
             ratios.put(Criterion.MEDIAN, one.second().medians.over(one.first().medians, risk));
-        }
-        if (one.second().repeats(one.first())) {
-            ratios.replaceAll((criterion, ratio) -> CostRatio.SAME);
         }
         return ratios;
     }

@@ -34,7 +34,7 @@ public final class ComparisonWithBest {
 
     /** What a setting is ranked by; infinite if it is left out. */
     public static double score(SettingSummary setting, LatencyStatistic by) {
-        return setting.latencies()
+        return setting.sample(by)
                 .filter(pool -> setting.finishes())
                 .map(pool -> pool.estimate(by))
                 .orElse(Double.POSITIVE_INFINITY);
@@ -63,13 +63,13 @@ public final class ComparisonWithBest {
         Map<Setting, CostRatio> ratios = new LinkedHashMap<>();
         BiFunction<PooledLatencies, PooledLatencies, CostRatio> over =
                 (a, b) -> a.over(b, by, CostRatio.RISK / Math.max(1, deciding.size() - 1));
-        of(settings, by).flatMap(SettingSummary::latencies).ifPresent(leader -> {
+        of(settings, by).flatMap(it -> it.sample(by)).ifPresent(leader -> {
             List<PooledLatencies> rivals = deciding.stream()
-                    .flatMap(it -> it.latencies().stream())
+                    .flatMap(it -> it.sample(by).stream())
                     .filter(it -> over.apply(it, leader).verdict(tolerance) != Verdict.WORSE)
                     .sorted(Comparator.comparingDouble(it -> it.estimate(by)))
                     .toList();
-            deciding.forEach(it -> ratios.put(it.setting(), ratio(it.latencies().orElseThrow(), leader, rivals, over)));
+            deciding.forEach(it -> ratios.put(it.setting(), ratio(it.sample(by).orElseThrow(), leader, rivals, over)));
         });
         return ratios;
     }

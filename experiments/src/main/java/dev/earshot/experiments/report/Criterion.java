@@ -2,6 +2,7 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The ways in which one set of runs can be worse than another. */
 public enum Criterion {
@@ -26,7 +27,9 @@ public enum Criterion {
     /** Their 0.999 quantile. */
     P999(LatencyStatistic.P999),
     /** All decisions over all the time. */
-    THROUGHPUT("lower throughput");
+    THROUGHPUT("lower throughput"),
+    /** The longest gap between decisions. It is judged only where it is the goal. */
+    GAP(LatencyStatistic.GAP);
 
     private final String words;
     private final LatencyStatistic statistic;
@@ -44,6 +47,11 @@ public enum Criterion {
     /** The statistic of all instances that it compares, if any. */
     public Optional<LatencyStatistic> statistic() {
         return Optional.ofNullable(statistic);
+    }
+
+    /** The one that compares this statistic. */
+    public static Optional<Criterion> of(LatencyStatistic statistic) {
+        return Stream.of(values()).filter(it -> statistic.equals(it.statistic)).findFirst();
     }
 
     /** The description of a regression by this criterion. */

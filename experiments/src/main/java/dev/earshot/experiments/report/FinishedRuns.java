@@ -31,6 +31,11 @@ public record FinishedRuns(int finished, int runs) {
         return runs - finished > 1 && 100 * Proportion.wilson(finished, runs).high() < PERCENT;
     }
 
+    /** The p-value of the hypothesis that these runs hang no more often than the others. */
+    double hangMoreThan(FinishedRuns others) {
+        return Proportion.grew(others.runs - others.finished, others.runs, runs - finished, runs);
+    }
+
     /** As in {@code 3 of 20 runs finished}. */
     public String text() {
         return finished + " of " + runs + " runs finished";

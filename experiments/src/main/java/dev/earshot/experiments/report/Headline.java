@@ -24,8 +24,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Headline {
     private static final int MAX_NAMED = 3;
-    private static final String WITHIN =
-            " is within " + Math.round(100 * Ranking.TOLERANCE) + " % of the lowest mean latency";
     private static final LatencyText LATENCY = new LatencyText(NumberText::number);
 
     /** A main clause, and the settings whose caveats must follow it. */
@@ -33,6 +31,7 @@ final class Headline {
 
     private final Summary summary;
     private final Key x;
+    private final LatencyStatistic goal;
     private final List<Key> others;
     private final List<Ranking> rankings;
     /** Of the settings that are ranked. */
@@ -41,6 +40,7 @@ final class Headline {
     private Headline(Summary summary) {
         this.summary = summary;
         this.x = summary.experiment().x();
+        this.goal = summary.experiment().goal();
         this.others = new PlotLayout(summary.experiment()).others();
         this.rankings = Ranking.of(summary);
         for (Ranking ranking : rankings) {
@@ -62,10 +62,10 @@ final class Headline {
         if (summary.lacksHistograms()) {
             return new Finding("No setting is ranked, since these runs kept only their median latencies", all);
         } else if (summary.sum(Metric.DECIDED) == 0
-                || all.stream().allMatch(it -> it.latencies().isEmpty())) {
-            return new Finding("No latency was measured", all);
+                || all.stream().allMatch(it -> it.sample(goal).isEmpty())) {
+            return new Finding("No " + (goal.isGap() ? "gap" : "latency") + " was measured", all);
         } else if (all.size() == 1) {
-            return new Finding("The mean latency is " + mean(all.get(0)), all);
+            return new Finding("The " + goal.words() + " is " + figure(all.get(0)), all);
         } else if (rankings.isEmpty()) {
             return new Finding(
                     "No setting is ranked, since the values of " + x.word() + " measure different things", all);
@@ -79,8 +79,8 @@ final class Headline {
         } else if (verdicts.size() == 1) {
             SettingSummary only = judged(all, Verdict.AS_GOOD).get(0);
             return new Finding(
-                    "Only " + Plots.label(only, summary.experiment().varied()) + " " + conditions()
-                            + ", with a mean latency of " + mean(only),
+                    "Only " + Plots.label(only, summary.experiment().varied()) + " " + conditions() + ", with a "
+                            + goal.words() + " of " + figure(only),
                     List.of(only));
         }
         Finding compared = compared();
@@ -105,7 +105,7 @@ final class Headline {
         if (!summary.settings().stream().allMatch(SettingSummary::finishes)) {
             conditions.add("finished " + FinishedRuns.PERCENT + " % of the runs");
         }
-        if (summary.settings().stream().anyMatch(it -> it.latencies().isEmpty())) {
+        if (summary.settings().stream().anyMatch(it -> it.sample(goal).isEmpty())) {
             conditions.add("outlasted the warm-up" + (unmeasured().isEmpty() ? "" : " along with all rivals"));
         }
         if (summary.sum(Metric.BROKEN) > 0) {
@@ -126,14 +126,14 @@ final class Headline {
             String which = rankings.size() > 1 || values.size() > MAX_NAMED
                     ? x.word()
                     : "of " + ToldResults.enumeration(values, MAX_NAMED);
-            return new Finding("the runs cannot tell which " + which + " has the lowest mean latency", open);
+            return new Finding("the runs cannot tell which " + which + " has the lowest " + goal.words(), open);
         } else if (rankings.size() == 1) {
             SettingSummary best = good.get(0);
             boolean alone = judged(summary.settings(), Verdict.WORSE).size() == verdicts.size() - 1;
             return new Finding(
                     name(best)
-                            + (alone ? " has the lowest mean latency, " : WITHIN + ", with ")
-                            + mean(best)
+                            + (alone ? " has the lowest " + goal.words() + ", " : within() + ", with ")
+                            + figure(best)
                             + alsoGood(good.size() - 1),
                     good);
         }
@@ -163,7 +163,7 @@ final class Headline {
             } else if (good.isEmpty()) {
                 open.add(ranking.label());
             } else {
-                clauses.add(name(good.get(0)) + (best.isEmpty() ? WITHIN : "") + " for " + ranking.label());
+                clauses.add(name(good.get(0)) + (best.isEmpty() ? within() : "") + " for " + ranking.label());
                 best.add(good.get(0));
             }
         }
@@ -189,7 +189,7 @@ final class Headline {
         long open = rankings.size() - good.size() - worse - unranked;
         return new Finding(
                 name
-                        + WITHIN
+                        + within()
                         + where
                         + (worse == 0 ? "" : ", but worse for " + worse)
                         + (unranked == 0 ? "" : ", and is not ranked for " + unranked)
@@ -201,7 +201,7 @@ final class Headline {
     private List<SettingSummary> judged(List<SettingSummary> settings, Verdict verdict) {
         return settings.stream()
                 .filter(it -> verdicts.get(it.setting()) == verdict)
-                .sorted(Comparator.comparingDouble(it -> ComparisonWithBest.score(it, LatencyStatistic.MEAN)))
+                .sorted(Comparator.comparingDouble(it -> ComparisonWithBest.score(it, goal)))
                 .toList();
     }
 
@@ -209,8 +209,12 @@ final class Headline {
         return Plots.label(setting, List.of(x));
     }
 
-    private static String mean(SettingSummary setting) {
-        return LATENCY.interval(setting.latencies().orElseThrow(), LatencyStatistic.MEAN) + " ms";
+    private String within() {
+        return " is within " + Math.round(100 * Ranking.TOLERANCE) + " % of the lowest " + goal.words();
+    }
+
+    private String figure(SettingSummary setting) {
+        return LATENCY.interval(setting.sample(goal).orElseThrow(), goal) + " ms";
     }
 
     private Optional<String> violation(List<SettingSummary> about) {

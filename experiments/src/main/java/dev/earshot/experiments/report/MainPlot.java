@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The plot with which a report opens: as a rule, the mean latency of every setting, with the caveats of the ranking. */
+/** The plot with which a report opens: as a rule, the goal of the study for every setting, with the caveats of the ranking. */
 @NullMarked
 final class MainPlot {
     private static final int MAX_PANELS = 12;
@@ -47,6 +47,9 @@ final class MainPlot {
     /** Draws it, or takes one of the report's other plots where a mean would hide what was studied. */
     static Plot of(Summary summary, Map<String, Plot> others) {
         int settings = summary.settings().size();
+        if (settings > 1 && !summary.experiment().goal().equals(LatencyStatistic.MEAN)) {
+            return latency(summary);
+        }
         return Optional.ofNullable(others.get(TimeSeriesPlots.LATENCY))
                 .filter(any -> settings <= LineStyle.COUNT && changesOverTime(summary.experiment()))
                 .or(() -> Optional.ofNullable(others.get(Plots.TAIL)).filter(any -> settings == 1))
@@ -68,7 +71,7 @@ final class MainPlot {
                 .filter(mark -> shown.stream().anyMatch(mark::appliesTo))
                 .map(mark -> "; " + mark.sign + " " + mark.meaning)
                 .collect(Collectors.joining());
-        String title = (summary.lacksHistograms() ? "Median" : "Mean") + " decision latency"
+        String title = figure(summary)
                 + (summary.experiment().varied().contains(Key.PROTOCOL)
                         ? ""
                         : " of " + Plots.label(shown.get(0), List.of(Key.PROTOCOL)))
@@ -76,6 +79,16 @@ final class MainPlot {
                 + " · bars are 95 % confidence intervals" + legend
                 + (panels.size() > MAX_PANELS ? " · the first " + MAX_PANELS + " of " + panels.size() + " panels" : "");
         return new Plots(summary).markedLatency(title, grouped(shown, layout.others()), MainPlot::marks);
+    }
+
+    private static String figure(Summary summary) {
+        LatencyStatistic goal = summary.experiment().goal();
+        if (summary.lacksHistograms()) {
+            return "Median decision latency";
+        }
+        return goal.isGap()
+                ? "Longest gap between decisions"
+                : (goal.isMean() ? "Mean" : goal.name()) + " decision latency";
     }
 
     private static Map<String, List<SettingSummary>> grouped(List<SettingSummary> settings, List<Key> keys) {

@@ -34,6 +34,7 @@ final class Plots {
     /** What a y axis shows, and the column that holds it in the plot's CSV file. */
     private enum Quantity {
         LATENCY("latency in ms", "ms"),
+        GAP("longest gap in ms", "ms"),
         AFTER_CHANGE("time after the change in ms", "ms"),
         THROUGHPUT("throughput in decisions/s", "decisions/s"),
         ROUNDS("rounds to decide", "rounds"),
@@ -175,6 +176,15 @@ final class Plots {
                             .map(max -> new Interval(max, max, max)),
                     null);
         }
+        if (lines.values().stream().flatMap(List::stream).anyMatch(SettingSummary::hasGaps)) {
+            along(
+                    "gap" + file,
+                    "Longest gap between decisions, mean over runs" + of,
+                    Quantity.GAP,
+                    lines,
+                    setting -> pooled(setting, LatencyStatistic.GAP),
+                    null);
+        }
         if (!experiment.axes().get(Key.CHANGE_AT).equals(List.of("never"))) {
             along(
                     "after-change" + file,
@@ -205,11 +215,11 @@ final class Plots {
                 null);
     }
 
-    /** The mean latency of these lines in one plot, or the median where runs lack histograms. */
+    /** The goal of the study for these lines in one plot, or the median latency where runs lack histograms. */
     Plot markedLatency(String title, Map<String, List<SettingSummary>> lines, Function<SettingSummary, String> mark) {
         Function<SettingSummary, Optional<Interval>> figure =
-                lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, LatencyStatistic.MEAN);
-        Plot plot = plot(title, Quantity.LATENCY);
+                lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, experiment.goal());
+        Plot plot = plot(title, experiment.goal().isGap() ? Quantity.GAP : Quantity.LATENCY);
         for (List<SettingSummary> line : lines.values()) {
             SettingSummary first = line.get(0);
             plot.line(
@@ -226,7 +236,7 @@ final class Plots {
     }
 
     private static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
-        return setting.latencies()
+        return setting.sample(statistic)
                 .map(pool -> pool.isLowerBound(statistic) && !setting.finishes()
                         ? Interval.unbounded(Double.POSITIVE_INFINITY)
                         : millis(pool.interval(statistic)));

@@ -18,12 +18,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that differ only in the key {@code x}, compared by their mean latency.
+ * Settings that differ only in the key {@code x}, compared by the goal of their study.
  *
  * @param label the values of the other varied keys; empty if there are none
  */
 @NullMarked
-public record Ranking(Key x, String label, List<SettingSummary> settings) {
+public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSummary> settings) {
     /** The answer for a setting that {@link #violates}. */
     static final String VIOLATES = "violates a claim";
 
@@ -41,7 +41,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         Map<String, List<SettingSummary>> groups = summary.settings().stream()
                 .collect(Collectors.groupingBy(it -> Plots.label(it, others), LinkedHashMap::new, Collectors.toList()));
         return groups.entrySet().stream()
-                .map(group -> new Ranking(x, group.getKey(), group.getValue()))
+                .map(group -> new Ranking(x, experiment.goal(), group.getKey(), group.getValue()))
                 .toList();
     }
 
@@ -81,7 +81,7 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
 
     /** The ratio to the fastest of each setting that finishes and violates no claim. */
     Map<Setting, CostRatio> ratios() {
-        return ComparisonWithBest.ratios(compared(), LatencyStatistic.MEAN, TOLERANCE);
+        return ComparisonWithBest.ratios(compared(), goal, TOLERANCE);
     }
 
     /** What a ratio says, with the remedy if that is nothing. */
@@ -100,8 +100,8 @@ public record Ranking(Key x, String label, List<SettingSummary> settings) {
         if (isMeasured && ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
             return Optional.empty();
         }
-        String question = "lowest mean latency" + (label.isEmpty() ? "" : " for " + label) + ": ";
-        Optional<SettingSummary> winner = winner(LatencyStatistic.MEAN);
+        String question = "lowest " + goal.words() + (label.isEmpty() ? "" : " for " + label) + ": ";
+        Optional<SettingSummary> winner = winner(goal);
         List<String> tied = new ArrayList<>();
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {

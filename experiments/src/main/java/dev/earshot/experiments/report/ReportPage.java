@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -157,7 +158,8 @@ final class ReportPage {
         }
         boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(RunDesign.SHARED));
         paragraph(
-                "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
+                "By the " + experiment.goal().words() + (experiment.goal().isGap() ? " of a run" : " of all instances")
+                        + (paired ? ", with runs compared in pairs" : "")
                         + ". Only settings that finished at least " + FinishedRuns.PERCENT
                         + " % of their runs and violated no claim are compared."
                         + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
@@ -167,7 +169,7 @@ final class ReportPage {
                 "setting",
                 experiment.x().word(),
                 "decided",
-                "mean latency, ms",
+                experiment.goal().words() + ", ms",
                 "ratio to the fastest",
                 "answer",
                 "lowest");
@@ -188,11 +190,12 @@ final class ReportPage {
         List<SettingSummary> settings = ranking.settings();
         Map<Setting, CostRatio> ratios = ranking.ratios();
         Map<Setting, String> lowest = new HashMap<>();
-        for (LatencyStatistic by : List.of(LatencyStatistic.MEAN, LatencyStatistic.P99)) {
+        for (LatencyStatistic by :
+                new LinkedHashSet<>(List.of(ranking.goal(), LatencyStatistic.MEAN, LatencyStatistic.P99))) {
             ranking.winner(by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
-                            by.isMean() ? "mean" : "p99 of " + latency(it, by) + " ms",
+                            by.equals(ranking.goal()) ? by.name() : by.name() + " of " + latency(it, by) + " ms",
                             (a, b) -> a + ", " + b));
         }
         for (SettingSummary it : settings) {
@@ -203,7 +206,7 @@ final class ReportPage {
                     it.decided()
                             .map(part -> NumberText.percent(part.estimate()))
                             .orElse(""),
-                    latency(it, LatencyStatistic.MEAN),
+                    latency(it, ranking.goal()),
                     ratio.map(CostRatio::text).orElse(""),
                     ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : it.whyLeftOut()),
                     lowest.getOrDefault(it.setting(), ""));
@@ -211,20 +214,21 @@ final class ReportPage {
     }
 
     private static String latency(SettingSummary setting, LatencyStatistic statistic) {
-        return setting.latencies()
+        return setting.sample(statistic)
                 .map(pool -> LATENCY.interval(pool, statistic))
                 .orElse("");
     }
 
     private void latencies() {
         out.append("<h2>Latency of all instances, ms</h2>\n");
-        open("setting", "instances", "mean", "p50", "p90", "p99", "p99.9", "max");
+        open("setting", "instances", "mean", "p50", "p90", "p99", "p99.9", "max", "longest gap of a run");
         for (SettingSummary setting : shown()) {
             List<String> cells = new ArrayList<>(List.of(label(setting)));
             cells.add(
                     setting.latencies().map(pool -> number(pool.all().count())).orElse(""));
             LatencyStatistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
             cells.add(setting.latencies().map(LATENCY::max).orElse(""));
+            cells.add(latency(setting, LatencyStatistic.GAP));
             row(cells.toArray(String[]::new));
         }
         close();

@@ -7,6 +7,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
 import dev.earshot.experiments.statistics.Quantiles;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param setting the setting
  * @param runs its runs, in the order of repetitions
  * @param latencies of all their instances after the warm-up; see {@link PooledRuns#pool()} for when it is empty
+ * @param gaps the longest gap between the decisions of each run; see {@link PooledRuns#gaps()}
  * @param throughput all their decisions over all their time, per second
  * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
  * @param finishesWithinWarmUp see {@link PooledRuns#anyFinishedWithinWarmUp}; the setting may then be the fastest
@@ -32,6 +34,7 @@ public record SettingSummary(
         Setting setting,
         List<Run> runs,
         Optional<PooledLatencies> latencies,
+        Optional<PooledLatencies> gaps,
         Optional<Interval> throughput,
         boolean lacksHistograms,
         boolean finishesWithinWarmUp) {
@@ -49,7 +52,17 @@ public record SettingSummary(
             throughput = throughput.map(latencies.get()::allowingStalls);
         }
         return new SettingSummary(
-                setting, runs, latencies, throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
+                setting, runs, latencies, all.gaps(), throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
+    }
+
+    /** The sample that the statistic is taken of. */
+    public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
+        return statistic.isGap() ? gaps : latencies;
+    }
+
+    /** Whether its runs have several instances. With just one, the longest gap is its latency. */
+    public boolean hasGaps() {
+        return gaps.isPresent() && instances() > runs.size();
     }
 
     /** How many of its runs finished. */

@@ -173,6 +173,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                         .map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%")
                         .orElse(null));
         data.put("x", experiment.x().word());
+        data.put("goal", experiment.goal().name());
         Map<String, Object> axes = new LinkedHashMap<>();
         experiment.namedAxes().forEach((key, values) -> axes.put(key.word(), values));
         data.put("axes", axes);
@@ -212,6 +213,9 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                 (metric, name) -> predicates.put(name, interval(setting.proportion(metric, Metric.ROUNDS_SEEN))));
         data.put("predicates", predicates);
         data.put("instance_latency_ns", setting.latencies().map(Summary::data).orElse(null));
+        data.put(
+                Metric.LONGEST_GAP.column(),
+                setting.gaps().map(gaps -> data(gaps, LatencyStatistic.GAP)).orElse(null));
         data.put("decisions_per_s", interval(setting.throughput()));
         data.put("origins", ToldResults.data(setting.origins()));
         return data;
@@ -260,7 +264,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         experiment.until().ifPresent(rule -> {
             long open = settings.stream()
                     .filter(it -> it.runs().size() == experiment.repetitions())
-                    .flatMap(it -> it.latencies().stream())
+                    .flatMap(it -> it.sample(rule.statistic()).stream())
                     .filter(pool -> !rule.holds(pool))
                     .count();
             if (open > 0) {

@@ -303,14 +303,20 @@ public final class ExperimentRunner {
     private static boolean isKnown(StoppingRule rule, Setting setting, List<Run> runs) {
         PooledRuns all = PooledRuns.of(setting, runs);
         if (!rule.statistic().isMean()
-                && (all.lacksHistograms() || setting.parameters().instances() == 1)) {
+                && (all.lacksHistograms()
+                        || setting.parameters()
+                                        .design()
+                                        .mostInstances(setting.parameters().instances())
+                                == 1)) {
             return rule.holds(runs.stream()
                     .mapToDouble(run -> run.measured().get(Metric.LATENCY))
                     .toArray());
         }
         // stored shards were stopped by the rule of their release
         int layout = runs.stream().mapToInt(run -> run.measured().layout()).reduce(Rows.LAYOUT, Math::min);
-        return all.pool(layout).filter(rule::holds).isPresent();
+        return (rule.statistic().isGap() ? all.gaps() : all.pool(layout))
+                .filter(rule::holds)
+                .isPresent();
     }
 
     private Run run(Setting setting, int repetition) throws InterruptedException {

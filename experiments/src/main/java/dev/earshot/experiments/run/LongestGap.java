@@ -54,9 +54,9 @@ final class LongestGap {
         System.arraycopy(pending, settled, pending, 0, count);
     }
 
-    /** The longest gap in nanoseconds, if the last one lasts until this time. */
-    long until(long end) {
+    /** The longest gap in nanoseconds, if the last one lasts until this time; NaN if the measurement has not started. */
+    double until(long end) {
         settle(Long.MAX_VALUE);
-        return Math.max(longest, end - previous);
+        return previous == Long.MAX_VALUE ? Double.NaN : (double) Math.max(longest, end - previous);
     }
 }

@@ -113,7 +113,7 @@ public final class Measurements {
      * stored run that sidelined nobody.
      */
     int layout() {
-        if (!Double.isNaN(get(Metric.LONGEST_GAP))) {
+        if (!Double.isNaN(get(Metric.LONGEST_GAP)) || !Double.isNaN(get(Metric.WARM_UP))) {
             return 7;
         }
         if (origins.isComplete() && !origins.sidelined().isEmpty()) {

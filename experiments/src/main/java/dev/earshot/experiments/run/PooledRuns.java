@@ -3,6 +3,7 @@ package dev.earshot.experiments.run;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.statistics.LatencyHistogram;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.QuantileRecorder;
 import dev.earshot.experiments.statistics.RatioEstimator;
@@ -19,9 +20,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PooledRuns {
     private final List<PooledLatencies.RunLatencies> parts = new ArrayList<>();
+    private final List<PooledLatencies.RunLatencies> gaps = new ArrayList<>();
     private final RatioEstimator throughput = new RatioEstimator();
     private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
+    private boolean lacksGaps;
     private boolean anyFinishedWithinWarmUp;
     private boolean mayStall;
     private int timedOut;
@@ -70,6 +73,11 @@ public final class PooledRuns {
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
+        if (Double.isNaN(measured.get(Metric.LONGEST_GAP))) {
+            lacksGaps = true;
+        } else {
+            gaps.add(single(run, measured.isFinished(), measured.get(Metric.LONGEST_GAP)));
+        }
         if (measured.histogram().isPresent()) {
             LatencyHistogram latencies = measured.histogram().get();
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
@@ -88,13 +96,18 @@ public final class PooledRuns {
             lacksHistograms = true;
             return;
         }
+        parts.add(single(run, decided > 0, decided > 0 ? measured.get(Metric.LATENCY) : (double) limit));
+    }
+
+    /** The one value that a run adds to a sample. It is only a lower bound if what it measures has not ended. */
+    private static PooledLatencies.RunLatencies single(Run run, boolean hasEnded, double nanos) {
         QuantileRecorder one = new QuantileRecorder();
-        if (decided > 0) {
-            one.add(measured.get(Metric.LATENCY));
+        if (hasEnded) {
+            one.add(nanos);
         } else {
-            one.addUndecided(1, limit);
+            one.addUndecided(1, (long) nanos);
         }
-        parts.add(new PooledLatencies.RunLatencies(run.seed(), one.latencies()));
+        return new PooledLatencies.RunLatencies(run.seed(), one.latencies());
     }
 
     /** About how long the run took. The length of its warm-up is not stored, but the number of its instances is. */
@@ -126,20 +139,35 @@ public final class PooledRuns {
         return pool(Rows.LAYOUT);
     }
 
+    /** The longest gap of each run; empty if a run is of a release that did not measure it, or never got past its warm-up. */
+    public Optional<PooledLatencies> gaps() {
+        return lacksGaps ? Optional.empty() : PooledLatencies.of(gaps, stall(costsToInstances));
+    }
+
+    /** The sample that the statistic is taken of. */
+    public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
+        return statistic.isGap() ? gaps() : pool();
+    }
+
     /**
      * The latencies with the allowance of the release that wrote this layout. 0.5.0 made none, and 0.6.0 let an event hit
      * only one instance.
      */
     Optional<PooledLatencies> pool(int layout) {
-        boolean byChance = mayStall || (timedOut > 0 && timedOut < parts.size());
-        double stall = !byChance || layout < 3
+        double stall = !stallsByChance() || layout < 3
                 ? 0
-                : layout == 3
-                        ? costsToInstances / parts.size()
-                        : Math.max(
-                                costsToRuns / parts.size(),
-                                Math.max(ofRareFault(changes, changes), ofRareFault(crashes, crashesOfOne)));
+                : layout == 3 ? costsToInstances / parts.size() : stall(costsToRuns);
         return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
+    }
+
+    private boolean stallsByChance() {
+        return mayStall || (timedOut > 0 && timedOut < parts.size());
+    }
+
+    /** What an event that no run had could add to the sample, given the sum of its costs over the runs. */
+    private double stall(double costs) {
+        double rareFault = Math.max(ofRareFault(changes, changes), ofRareFault(crashes, crashesOfOne));
+        return stallsByChance() ? Math.max(costs / parts.size(), rareFault) : 0;
     }
 
     /**

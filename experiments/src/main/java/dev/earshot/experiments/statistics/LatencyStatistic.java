@@ -5,15 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The mean or a quantile of latencies.
+ * The mean or a quantile of latencies, or the mean of the longest gap that each run has between two decisions.
  *
- * @param name as users write it: {@code mean} or {@code p99.9}
- * @param part the fraction of a quantile, between 0 and 1; NaN for the mean
+ * @param name as users write it: {@code mean}, {@code p99.9} or {@code gap}
+ * @param part the fraction of a quantile, between 0 and 1; NaN for a mean
  */
 @NullMarked
 public record LatencyStatistic(String name, double part) {
     /** The mean. */
     public static final LatencyStatistic MEAN = new LatencyStatistic("mean", Double.NaN);
+    /** The longest gap between decisions, in the mean over runs. Its sample has one value for each run. */
+    public static final LatencyStatistic GAP = new LatencyStatistic("gap", Double.NaN);
     /** The median. */
     public static final LatencyStatistic P50 = of("p50");
     /** The 0.9 quantile. */
@@ -33,16 +35,29 @@ public record LatencyStatistic(String name, double part) {
     public static LatencyStatistic of(String name) {
         if (name.equals(MEAN.name)) {
             return MEAN;
+        } else if (name.equals(GAP.name)) {
+            return GAP;
         }
         if (!name.matches("p[0-9]{1,2}(\\.[0-9]{1,4})?") || name.matches("p[0.]+")) {
-            throw new IllegalArgumentException("'" + name + "' is neither mean nor a quantile such as p50 or p99.9");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is neither mean nor a quantile such as p50 or p99.9, nor gap");
         }
         BigDecimal percent = new BigDecimal(name.substring(1)).stripTrailingZeros();
         return new LatencyStatistic(
                 "p" + percent.toPlainString(), percent.movePointLeft(2).doubleValue());
     }
 
-    /** Whether it is the mean. */
+    /** What sentences call it, as in {@code p99 latency}. */
+    public String words() {
+        return isGap() ? "longest gap" : name + " latency";
+    }
+
+    /** Whether it is {@link #GAP}. */
+    public boolean isGap() {
+        return name.equals(GAP.name);
+    }
+
+    /** Whether it is the mean of its sample. */
     public boolean isMean() {
         return Double.isNaN(part);
     }

@@ -152,7 +152,7 @@ public final class Tuner {
     }
 
     private boolean isAsGood(TuningRace race, double point, double leader, List<Double> rivals) {
-        return !race.at(point).latencies().orElseThrow().hasTooFew(goal)
+        return !race.at(point).sample(goal).orElseThrow().hasTooFew(goal)
                 && ComparisonWithBest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 

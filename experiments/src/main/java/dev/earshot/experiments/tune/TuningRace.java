@@ -61,7 +61,7 @@ final class TuningRace {
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
     boolean isHopeless(double point) {
-        return at(point).latencies().isEmpty() || at(point).finished().areClearlyTooFew();
+        return at(point).sample(goal).isEmpty() || at(point).finished().areClearlyTooFew();
     }
 
     /** The ratio of two points, over the runs that both have. */
@@ -77,8 +77,8 @@ final class TuningRace {
         return pools.computeIfAbsent(
                         prefix,
                         it -> PooledRuns.of(all.setting(), all.runs().subList(0, it.runs))
-                                .pool())
-                .or(all::latencies)
+                                .sample(goal))
+                .or(() -> all.sample(goal))
                 .orElseThrow();
     }
 
