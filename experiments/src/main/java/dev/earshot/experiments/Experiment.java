@@ -15,10 +15,11 @@ import java.util.Optional;
  * @param name a short name
  * @param question what it is to answer; may be empty
  * @param axes the values of each key, in the order of {@link Key}
+ * @param arguments the named arguments that these values sweep
  * @param repetitions how many runs each setting has at most
  * @param seed from which all seeds come
  * @param until when a setting may have fewer runs
- * @param x the key along which plots are drawn
+ * @param x the key or argument along which plots are drawn
  * @param goal by which the values of x are ranked
  * @param settings all combinations, with the last key varying fastest
  * @param origins hashes of the code and user files that the runs depend on, by the name that refers to them
@@ -28,10 +29,11 @@ public record Experiment(
         String name,
         String question,
         Map<Key, List<String>> axes,
+        List<GridAxis> arguments,
         int repetitions,
         long seed,
         Optional<StoppingRule> until,
-        Key x,
+        GridAxis x,
         LatencyStatistic goal,
         List<Setting> settings,
         Map<String, String> origins,
@@ -79,6 +81,14 @@ public record Experiment(
         return axes.entrySet().stream()
                 .filter(axis -> axis.getValue().size() > 1)
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** What varies besides x: the other keys and, if x is an argument, the rest of its key. */
+    public List<GridAxis> besideX() {
+        return varied().stream()
+                .map(key -> key == x.key() ? x.rest() : GridAxis.of(key, axes.get(key)))
+                .filter(axis -> axis.values().size() > 1)
                 .toList();
     }
 

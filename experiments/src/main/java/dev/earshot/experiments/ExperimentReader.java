@@ -42,6 +42,7 @@ final class ExperimentReader {
     /** What is wrong, by place. */
     private final Map<String, Set<String>> problems = new LinkedHashMap<>();
 
+    private final SweptArguments arguments = new SweptArguments();
     private boolean warmsUpWithin;
 
     ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models) {
@@ -66,17 +67,18 @@ final class ExperimentReader {
     }
 
     /** Seeds come from the texts, so {@code 20 ms} must become {@code 20ms} to give the same runs. */
-    private static SettingLine canonical(Key key, SettingLine entry) {
-        return new SettingLine(
-                entry.where(),
-                entry.key(),
-                entry.values().stream()
-                        .flatMap(value -> ArgumentSweep.of(value.text(), MOST_SETTINGS + 1).stream()
-                                .map(text -> new SettingLine.Value(value.where(), text)))
-                        .map(value -> key.isLiteral(value.text())
-                                ? value
-                                : new SettingLine.Value(value.where(), QuantityNormaliser.canonical(value.text())))
-                        .toList());
+    private SettingLine canonical(Key key, SettingLine entry) {
+        arguments.forget(key);
+        List<SettingLine.Value> values = new ArrayList<>();
+        for (SettingLine.Value value : entry.values()) {
+            for (ArgumentSweep.Combination swept : ArgumentSweep.of(value.text(), MOST_SETTINGS + 1)) {
+                boolean isLiteral = key.isLiteral(swept.text());
+                String text = isLiteral ? swept.text() : QuantityNormaliser.canonical(swept.text());
+                values.add(new SettingLine.Value(value.where(), text));
+                swept.arguments().forEach((label, argument) -> arguments.add(key, text, label, argument.canonical()));
+            }
+        }
+        return new SettingLine(entry.where(), entry.key(), values);
     }
 
     Experiment experiment() {
@@ -95,14 +97,29 @@ final class ExperimentReader {
         warmsUpWithin = WarmUpRule.WITHIN
                 == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), WarmUpRule::parse, "before or within");
         Map<Key, List<String>> axes = axes();
-        Key x = single("x", x(axes).word(), text -> varied(text, axes), "a key with several values");
+        GridAxis x = single(
+                "x",
+                x(axes).word(),
+                text -> varied(text, axes),
+                "a key with several values, or the label of a swept argument, such as factor in backoff(5ms, factor {2, 3}, 1s)");
         List<Setting> settings =
                 settings(axes, repetitions == null ? 1 : repetitions, until != null && until.isPresent());
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
         return new Experiment(
-                name, question, axes, repetitions, seed, until, x, goal, settings, origins(settings), rows);
+                name,
+                question,
+                axes,
+                arguments.axes(),
+                repetitions,
+                seed,
+                until,
+                x,
+                goal,
+                settings,
+                origins(settings),
+                rows);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */
@@ -189,10 +206,11 @@ final class ExperimentReader {
         return longest;
     }
 
-    private static Key varied(String text, Map<Key, List<String>> axes) {
+    private GridAxis varied(String text, Map<Key, List<String>> axes) {
         return Key.of(text)
                 .filter(key -> axes.get(key).size() > 1 || key == x(axes))
-                .orElseThrow(() -> new UnknownFormException(text));
+                .map(key -> arguments.simplest(key, axes.get(key)))
+                .orElseGet(() -> arguments.named(text, axes));
     }
 
     private List<Setting> settings(Map<Key, List<String>> axes, int repetitions, boolean stopsEarly) {

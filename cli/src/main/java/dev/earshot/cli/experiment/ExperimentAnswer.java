@@ -5,6 +5,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
@@ -151,6 +152,8 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         List<List<String>> rows = new ArrayList<>();
         List<String> header = new ArrayList<>();
         varied.forEach(key -> header.add(key.word()));
+        List<GridAxis> arguments = summary.experiment().arguments();
+        arguments.forEach(argument -> header.add(argument.name()));
         header.addAll(List.of("runs", "decided"));
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
@@ -182,6 +185,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 .subList(0, Math.min(MOST_LINES, summary.settings().size()))) {
             List<String> row = new ArrayList<>();
             varied.forEach(key -> row.add(setting.setting().texts().get(key)));
+            arguments.forEach(argument -> row.add(argument.valueIn(setting.setting())));
             row.add("" + setting.runs().size());
             row.add(NumberText.percent(setting.decided().orElseThrow().estimate()));
             if (onlyMedians) {
@@ -256,7 +260,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     private String rankings() {
         List<Ranking> rankings = summary.lacksHistograms() ? List.of() : Ranking.of(summary);
         return rankings.size() > MOST_RANKINGS
-                ? "  the report ranks the values of " + summary.experiment().x().word() + "\n"
+                ? "  the report ranks the values of " + summary.experiment().x().name() + "\n"
                 : rankings.stream()
                         .flatMap(ranking -> ranking.sentence().stream())
                         .map(sentence -> "  " + sentence + "\n")

@@ -9,10 +9,12 @@ import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.SweptArgument;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.tune.Tuner;
@@ -188,11 +190,16 @@ final class TuneCommand extends Question {
     }
 
     private static Searched ofFile(Experiment experiment) {
-        List<String> values = experiment.axes().getOrDefault(experiment.x(), List.of());
+        GridAxis x = experiment.x();
+        if (x.rest().values().size() > 1) {
+            throw new InputException(x.key().word() + " varies in more than " + x.name()
+                    + ", and a search has one range; name it, as in --over 'timeout=backoff(5ms, factor 1.1..4, 1s)'");
+        }
+        SweptArgument place = x.argument().orElse(new SweptArgument("", "", ""));
         return new Searched(
-                experiment.x(),
-                TuningRange.spanning(values)
-                        .orElseThrow(() -> new InputException(experiment.x().word() + " is " + values
+                x.key(),
+                TuningRange.spanning(place.before(), x.values(), place.after())
+                        .orElseThrow(() -> new InputException(x.name() + " is " + x.values()
                                 + ", which spans no range; name one, as in --over timeout=10ms..1s")));
     }
 

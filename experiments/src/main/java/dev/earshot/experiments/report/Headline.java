@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
@@ -30,9 +31,9 @@ final class Headline {
     private record Finding(String text, List<SettingSummary> about) {}
 
     private final Summary summary;
-    private final Key x;
+    private final GridAxis x;
     private final LatencyStatistic goal;
-    private final List<Key> others;
+    private final List<GridAxis> others;
     private final List<Ranking> rankings;
     /** Of the settings that are ranked. */
     private final Map<Setting, Verdict> verdicts = new HashMap<>();
@@ -41,7 +42,7 @@ final class Headline {
         this.summary = summary;
         this.x = summary.experiment().x();
         this.goal = summary.experiment().goal();
-        this.others = new PlotLayout(summary.experiment()).others();
+        this.others = summary.experiment().besideX();
         this.rankings = Ranking.of(summary);
         for (Ranking ranking : rankings) {
             ranking.ratios().forEach((setting, ratio) -> verdicts.put(setting, ratio.verdict(Ranking.TOLERANCE)));
@@ -68,7 +69,7 @@ final class Headline {
             return new Finding("The " + goal.words() + " is " + figure(all.get(0)), all);
         } else if (rankings.isEmpty()) {
             return new Finding(
-                    "No setting is ranked, since the values of " + x.word() + " measure different things", all);
+                    "No setting is ranked, since the values of " + x.name() + " measure different things", all);
         } else if (verdicts.isEmpty() && !unmeasured().isEmpty()) {
             return new Finding(
                     "No setting is ranked, since " + ToldResults.enumeration(unmeasured(), MAX_NAMED)
@@ -124,7 +125,7 @@ final class Headline {
                     .distinct()
                     .toList();
             String which = rankings.size() > 1 || values.size() > MAX_NAMED
-                    ? x.word()
+                    ? x.name()
                     : "of " + ToldResults.enumeration(values, MAX_NAMED);
             return new Finding("the runs cannot tell which " + which + " has the lowest " + goal.words(), open);
         } else if (rankings.size() == 1) {
@@ -176,7 +177,8 @@ final class Headline {
 
     private Finding ofOneValue(List<SettingSummary> good) {
         String name = name(good.get(0));
-        String keys = ToldResults.enumeration(others.stream().map(Key::word).toList(), others.size());
+        String keys =
+                ToldResults.enumeration(others.stream().map(GridAxis::name).toList(), others.size());
         String where = " for " + (good.size() == rankings.size() ? "each" : good.size()) + " of the " + rankings.size()
                 + (others.size() == 1 ? " values of " : " combinations of ") + keys;
         long worse = judged(summary.settings(), Verdict.WORSE).stream()
@@ -206,7 +208,7 @@ final class Headline {
     }
 
     private String name(SettingSummary setting) {
-        return Plots.label(setting, List.of(x));
+        return x.labelOf(setting.setting());
     }
 
     private String within() {

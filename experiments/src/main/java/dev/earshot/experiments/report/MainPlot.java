@@ -1,6 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
@@ -91,9 +92,9 @@ final class MainPlot {
                 : (goal.isMean() ? "Mean" : goal.name()) + " decision latency";
     }
 
-    private static Map<String, List<SettingSummary>> grouped(List<SettingSummary> settings, List<Key> keys) {
+    private static Map<String, List<SettingSummary>> grouped(List<SettingSummary> settings, List<GridAxis> axes) {
         return settings.stream()
-                .collect(Collectors.groupingBy(it -> Plots.label(it, keys), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(it -> Plots.place(it, axes), LinkedHashMap::new, Collectors.toList()));
     }
 
     private static String marks(SettingSummary setting) {

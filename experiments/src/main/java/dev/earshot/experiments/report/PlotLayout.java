@@ -1,10 +1,9 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
-import dev.earshot.experiments.Key;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.plot.LineStyle;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -22,15 +21,13 @@ final class PlotLayout {
     private static final int MAX_COMBINED_LINES = 5;
 
     private final Experiment experiment;
-    private final List<Key> others;
+    private final List<GridAxis> others;
     private final int firstPanelKey;
     private final int firstLineKey;
 
     PlotLayout(Experiment experiment) {
         this.experiment = experiment;
-        this.others = experiment.varied().stream()
-                .filter(key -> key != experiment.x())
-                .toList();
+        this.others = experiment.besideX();
         int first = 0;
         while (combinationsFrom(first) > LineStyle.COUNT) {
             first++;
@@ -43,52 +40,52 @@ final class PlotLayout {
     }
 
     private int combinationsFrom(int first) {
-        return others.stream().skip(first).mapToInt(key -> values(key).size()).reduce(1, (a, b) -> a * b);
+        return others.stream().skip(first).mapToInt(key -> key.values().size()).reduce(1, (a, b) -> a * b);
     }
 
     /** The varied keys other than x: those of files, then of panels, then of lines. */
-    List<Key> others() {
+    List<GridAxis> others() {
         return others;
     }
 
-    List<Key> fileKeys() {
+    List<GridAxis> fileKeys() {
         return others.subList(0, firstPanelKey);
     }
 
-    List<Key> keysWithinFile() {
+    List<GridAxis> keysWithinFile() {
         return others.subList(firstPanelKey, others.size());
     }
 
-    List<Key> panelKeys() {
+    List<GridAxis> panelKeys() {
         return others.subList(firstPanelKey, firstLineKey);
     }
 
     /** The main plot is one file, so it has panels where the others have files. */
-    List<Key> mainPanelKeys() {
+    List<GridAxis> mainPanelKeys() {
         return others.subList(0, firstLineKey);
     }
 
-    List<Key> lineKeys() {
+    List<GridAxis> lineKeys() {
         return others.subList(firstLineKey, others.size());
     }
 
     /** The style of the line along x on which the setting lies. */
     LineStyle line(SettingSummary setting) {
         int number = 0;
-        for (Key key : lineKeys()) {
-            number = number * values(key).size() + index(setting, key);
+        for (GridAxis key : lineKeys()) {
+            number = number * key.values().size() + index(setting, key);
         }
         return lineKeys().isEmpty() ? LineStyle.NEUTRAL : LineStyle.numbered(number);
     }
 
     /** Whether a panel has room for a curve of each value of x. */
     boolean fitsAllCurves() {
-        return values(experiment.x()).size() <= LineStyle.COUNT;
+        return experiment.x().values().size() <= LineStyle.COUNT;
     }
 
     /** The style of the setting's own curve among those of other values of x. Of many values, only some have one. */
     Optional<LineStyle> curve(SettingSummary setting) {
-        int all = values(experiment.x()).size();
+        int all = experiment.x().values().size();
         int shown = Math.min(all, LineStyle.COUNT);
         return IntStream.range(0, shown)
                 .filter(i -> i * (all - 1) / Math.max(1, shown - 1) == index(setting, experiment.x()))
@@ -98,11 +95,7 @@ final class PlotLayout {
                 .findFirst();
     }
 
-    private int index(SettingSummary setting, Key key) {
-        return values(key).indexOf(setting.setting().texts().get(key));
-    }
-
-    private List<String> values(Key key) {
-        return Objects.requireNonNull(experiment.axes().get(key));
+    private static int index(SettingSummary setting, GridAxis axis) {
+        return axis.values().indexOf(axis.valueIn(setting.setting()));
     }
 }

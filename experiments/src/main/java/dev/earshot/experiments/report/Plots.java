@@ -1,6 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
@@ -54,7 +55,7 @@ final class Plots {
     }
 
     private final Experiment experiment;
-    private final Key x;
+    private final GridAxis x;
     /** Lines that go into one plot, by what the plot is for and what the line is for. */
     private final Map<String, Map<String, List<SettingSummary>>> facets = new LinkedHashMap<>();
 
@@ -68,7 +69,7 @@ final class Plots {
         this.experiment = summary.experiment();
         this.x = experiment.x();
         this.lacksHistograms = summary.lacksHistograms();
-        this.xs = experiment.axes().get(x);
+        this.xs = x.values();
         // a warm-up is a number of instances or a time, and the two share no scale
         this.numeric = xs.stream().allMatch(text -> number(text).isPresent())
                 && xs.stream()
@@ -79,8 +80,8 @@ final class Plots {
                         <= 1;
         this.layout = new PlotLayout(experiment);
         for (SettingSummary setting : summary.settings()) {
-            facets.computeIfAbsent(label(setting, layout.fileKeys()), key -> new LinkedHashMap<>())
-                    .computeIfAbsent(label(setting, layout.keysWithinFile()), key -> new ArrayList<>())
+            facets.computeIfAbsent(place(setting, layout.fileKeys()), key -> new LinkedHashMap<>())
+                    .computeIfAbsent(place(setting, layout.keysWithinFile()), key -> new ArrayList<>())
                     .add(setting);
         }
     }
@@ -99,6 +100,11 @@ final class Plots {
                         ? setting.setting().texts().get(key)
                         : key.word() + "=" + setting.setting().texts().get(key))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The same for these axes. */
+    static String place(SettingSummary setting, List<GridAxis> axes) {
+        return axes.stream().map(axis -> axis.labelOf(setting.setting())).collect(Collectors.joining(", "));
     }
 
     private void all() {
@@ -223,8 +229,8 @@ final class Plots {
         for (List<SettingSummary> line : lines.values()) {
             SettingSummary first = line.get(0);
             plot.line(
-                    label(first, layout.mainPanelKeys()),
-                    label(first, layout.lineKeys()),
+                    place(first, layout.mainPanelKeys()),
+                    place(first, layout.lineKeys()),
                     layout.line(first),
                     points(line, figure, mark));
         }
@@ -267,8 +273,8 @@ final class Plots {
         }
         for (List<SettingSummary> line : lines.values()) {
             plot.line(
-                    label(line.get(0), layout.panelKeys()),
-                    label(line.get(0), layout.lineKeys()),
+                    place(line.get(0), layout.panelKeys()),
+                    place(line.get(0), layout.lineKeys()),
                     layout.line(line.get(0)),
                     points(line, figure));
         }
@@ -277,8 +283,8 @@ final class Plots {
 
     private Plot plot(String title, Quantity quantity) {
         boolean time = numeric && xs.stream().anyMatch(Plots::isTime);
-        Plot plot = new Plot(title, x.word() + (time ? " in ms" : ""), quantity.column).namingY(quantity.axis);
-        if (x == Key.N) {
+        Plot plot = new Plot(title, x.name() + (time ? " in ms" : ""), quantity.column).namingY(quantity.axis);
+        if (x.key() == Key.N) {
             plot.namingX("number of processes, n");
         }
         if (!numeric) {
@@ -329,7 +335,7 @@ final class Plots {
     }
 
     private double at(SettingSummary setting) {
-        String text = setting.setting().texts().get(x);
+        String text = x.valueIn(setting.setting());
         return numeric ? number(text).orElseThrow() : xs.indexOf(text);
     }
 
@@ -386,7 +392,7 @@ final class Plots {
                     .logarithmicX()
                     .upTo(1);
             for (SettingSummary setting : line.getValue()) {
-                String name = x.word() + "=" + setting.setting().texts().get(x);
+                String name = x.name() + "=" + x.valueIn(setting.setting());
                 layout.curve(setting)
                         .ifPresent(style -> setting.latencies()
                                 .map(PooledLatencies::all)

@@ -1,6 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
@@ -11,19 +12,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that differ only in the key {@code x}, compared by the goal of their study.
+ * Settings that differ only in {@code x}, compared by the goal of their study.
  *
  * @param label the values of the other varied keys; empty if there are none
  */
 @NullMarked
-public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSummary> settings) {
+public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<SettingSummary> settings) {
     /** The answer for a setting that {@link #violates}. */
     static final String VIOLATES = "violates a claim";
 
@@ -32,14 +32,14 @@ public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSu
     /** One for each setting of the other keys; none if the experiment has nothing to rank. */
     public static List<Ranking> of(Summary summary) {
         Experiment experiment = summary.experiment();
-        Key x = experiment.x();
+        GridAxis x = experiment.x();
         // latencies with different ends measure different things
-        if (experiment.axes().getOrDefault(x, List.of()).size() < 2 || x == Key.END) {
+        if (x.values().size() < 2 || x.key() == Key.END) {
             return List.of();
         }
-        List<Key> others = experiment.varied().stream().filter(key -> key != x).toList();
+        List<GridAxis> others = experiment.besideX();
         Map<String, List<SettingSummary>> groups = summary.settings().stream()
-                .collect(Collectors.groupingBy(it -> Plots.label(it, others), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(it -> Plots.place(it, others), LinkedHashMap::new, Collectors.toList()));
         return groups.entrySet().stream()
                 .map(group -> new Ranking(x, experiment.goal(), group.getKey(), group.getValue()))
                 .toList();
@@ -115,7 +115,7 @@ public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSu
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(valueOfX(other));
             }
         }
-        String best = winner.map(it -> Plots.label(it, List.of(x))).orElseGet(() -> whyNoWinner(tied));
+        String best = winner.map(it -> x.labelOf(it.setting())).orElseGet(() -> whyNoWinner(tied));
         StringBuilder text = new StringBuilder(question + best);
         byAnswer.forEach((answer, values) -> text.append("; " + answer + ": " + String.join(", ", values)));
         return Optional.of(text.toString());
@@ -124,9 +124,9 @@ public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSu
     private String whyNoWinner(List<String> tied) {
         List<String> unmeasured = unmeasured().stream().map(this::valueOfX).toList();
         if (!unmeasured.isEmpty()) {
-            return "cannot tell, since " + x.word() + "=" + String.join(", ", unmeasured) + " ended within the warm-up";
+            return "cannot tell, since " + x.name() + "=" + String.join(", ", unmeasured) + " ended within the warm-up";
         }
-        return tied.isEmpty() ? "none" : "cannot tell which of " + x.word() + "=" + String.join(", ", tied);
+        return tied.isEmpty() ? "none" : "cannot tell which of " + x.name() + "=" + String.join(", ", tied);
     }
 
     private static String words(CostRatio ratio) {
@@ -140,6 +140,6 @@ public record Ranking(Key x, LatencyStatistic goal, String label, List<SettingSu
 
     /** The value in which the setting differs from the others. */
     String valueOfX(SettingSummary setting) {
-        return Objects.requireNonNull(setting.setting().texts().get(x));
+        return x.valueIn(setting.setting());
     }
 }

@@ -151,7 +151,7 @@ final class ReportPage {
         if (rankings.isEmpty()) {
             return;
         }
-        out.append("<h2>Fastest ").append(text(experiment.x().word())).append("</h2>\n");
+        out.append("<h2>Fastest ").append(text(experiment.x().name())).append("</h2>\n");
         if (summary.lacksHistograms()) {
             paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
             return;
@@ -167,15 +167,14 @@ final class ReportPage {
         out.append("<div class=\"wrapped\">");
         open(
                 "setting",
-                experiment.x().word(),
+                experiment.x().name(),
                 "decided",
                 experiment.goal().words() + ", ms",
                 "ratio to the fastest",
                 "answer",
                 "lowest");
         List<Ranking> ranked = rankings.stream()
-                .limit(Math.max(
-                        1, MOST_ROWS / experiment.axes().get(experiment.x()).size()))
+                .limit(Math.max(1, MOST_ROWS / experiment.x().values().size()))
                 .toList();
         ranked.forEach(this::ranking);
         close();

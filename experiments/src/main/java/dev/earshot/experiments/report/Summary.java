@@ -172,7 +172,11 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                         .until()
                         .map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%")
                         .orElse(null));
-        data.put("x", experiment.x().word());
+        data.put("x", experiment.x().key().word());
+        experiment
+                .x()
+                .argument()
+                .ifPresent(any -> data.put("x_argument", experiment.x().name()));
         data.put("goal", experiment.goal().name());
         Map<String, Object> axes = new LinkedHashMap<>();
         experiment.namedAxes().forEach((key, values) -> axes.put(key.word(), values));
@@ -191,6 +195,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                 .keySet()
                 .forEach(key -> values.put(key.word(), setting.setting().texts().get(key)));
         data.put("setting", values);
+        Map<String, Object> arguments = new LinkedHashMap<>();
+        experiment.arguments().forEach(axis -> arguments.put(axis.name(), axis.valueIn(setting.setting())));
+        arguments.values().removeIf(""::equals);
+        data.put("arguments", arguments);
         data.put("runs", setting.runs().size());
         data.put("instances", setting.instances());
         for (Metric metric : SUMS) {

@@ -35,7 +35,7 @@ final class TimeSeriesPlots {
                     .toList();
             if (!runs.isEmpty()) {
                 String name = Plots.label(setting, summary.experiment().varied());
-                String panel = layout.fitsAllCurves() ? Plots.label(setting, layout.others()) : name;
+                String panel = layout.fitsAllCurves() ? Plots.place(setting, layout.others()) : name;
                 LineStyle style = layout.curve(setting).orElse(layout.line(setting));
                 double step = setting.setting().parameters().design().duration() / 1e9 / TimeSeries.INTERVALS;
                 latency.fullyNamedLine(

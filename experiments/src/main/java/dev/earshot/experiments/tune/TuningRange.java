@@ -56,8 +56,11 @@ public final class TuningRange {
                 text.substring(0, range.start()), range.group(1), range.group(2), text.substring(range.end()));
     }
 
-    /** From the least to the largest of these values; empty unless they are several plain times or numbers. */
-    public static Optional<TuningRange> spanning(List<String> values) {
+    /**
+     * From the least to the largest of these values, between two texts; empty unless they are several plain times or
+     * numbers.
+     */
+    public static Optional<TuningRange> spanning(String before, List<String> values, String after) {
         if (!values.stream().allMatch(text -> text.matches(END))
                 || values.stream().map(TuningRange::number).distinct().count() < 2
                 || values.stream().map(TuningRange::isTime).distinct().count() > 1) {
@@ -66,7 +69,7 @@ public final class TuningRange {
         List<String> sorted = values.stream()
                 .sorted(Comparator.comparingDouble(TuningRange::number))
                 .toList();
-        return Optional.of(new TuningRange("", sorted.get(0), sorted.get(sorted.size() - 1), ""));
+        return Optional.of(new TuningRange(before, sorted.get(0), sorted.get(sorted.size() - 1), after));
     }
 
     private static boolean isTime(String text) {
