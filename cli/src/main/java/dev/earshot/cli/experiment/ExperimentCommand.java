@@ -39,6 +39,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {CompareCommand.class, TuneCommand.class, MergeCommand.class},
         description = {
             "Run every combination of the settings in FILE, and report latencies and costs.",
-            "An interrupted experiment resumes when it is started again with the same --out."
+            "With the same --out, only what is missing is run: after an interruption, or for further values or repetitions."
         })
 public final class ExperimentCommand extends Question implements Shardable {
     @Parameters(
@@ -80,6 +81,12 @@ public final class ExperimentCommand extends Question implements Shardable {
             paramLabel = "DIR",
             description = "Where results go (default: target/earshot/ and the name of the experiment).")
     Path folder;
+
+    @Option(
+            names = "--replace",
+            description =
+                    "Discard the results in the folder, and run the whole study anew, as after a change of its code.")
+    boolean replaces;
 
     @Option(
             names = "--undecided",
@@ -117,6 +124,9 @@ public final class ExperimentCommand extends Question implements Shardable {
     protected Answer answer(Console console) throws Exception {
         Optional<Shard> shard = sharding.shard(spec);
         Optional<ShardSet> shards = sharding.merged();
+        if (replaces && shard.isPresent()) {
+            throw new InputException("--replace cannot be combined with --shard; give the shards another --out");
+        }
         List<SettingLine> entries = shards.map(ExperimentShards::entries)
                 .orElseGet(() -> ExperimentLoader.entries(console, file, settings));
         Path relative = folder != null
@@ -124,7 +134,7 @@ public final class ExperimentCommand extends Question implements Shardable {
                 : Path.of("target", "earshot", Experiment.nameIn(entries).replaceAll("[^\\w-]+", "-"));
         Experiment experiment = shards.isPresent()
                 ? ExperimentLoader.stored(console, classPath, entries)
-                : shard.isPresent()
+                : shard.isPresent() || replaces
                         ? ExperimentLoader.read(console, classPath, entries)
                         : ExperimentLoader.continuing(console, classPath, entries, relative);
         SettingOptions.noteFilesRead(console, experiment);
@@ -145,12 +155,24 @@ public final class ExperimentCommand extends Question implements Shardable {
     }
 
     private Answer whole(Console console, Experiment experiment, Path relative) throws InterruptedException {
-        return reported(
-                console,
-                experiment,
-                relative,
-                environment(console, experiment, Origin.machine()),
-                out -> swept(console, out, progress -> sweep(console, experiment, out, progress)));
+        return reported(console, experiment, relative, environment(console, experiment, Origin.machine()), out -> {
+            if (replaces) {
+                discard(out);
+            }
+            return swept(console, out, progress -> sweep(console, experiment, out, progress));
+        });
+    }
+
+    private static void discard(Path out) {
+        try {
+            if (Origin.hasStudy(out)) {
+                Files.deleteIfExists(out.resolve("report.html"));
+                Files.deleteIfExists(out.resolve("summary.json"));
+                ExperimentRunner.discard(out);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the results in " + out + " cannot be discarded", e);
+        }
     }
 
     /** Makes or finds runs. */
@@ -203,7 +225,8 @@ public final class ExperimentCommand extends Question implements Shardable {
             Answer answer = new ExperimentAnswer(summary, undecided, relative, environment)
                     .answer(kept(classPath, console, summary));
             ExperimentReport.replace(out.resolve("summary.json"), AnswerFormat.JSON.write("experiment", answer));
-            if (experiment.instanceRows()) {
+            // a file of an earlier attempt would number the settings wrongly once values are added
+            if (experiment.instanceRows() || Files.exists(out.resolve(InstanceCsv.FILE))) {
                 writeRows(console, experiment, runs, out);
             }
             return answer;
@@ -245,7 +268,7 @@ public final class ExperimentCommand extends Question implements Shardable {
             cancelled.set(true);
             console.err()
                     .println("interrupted; the runs that were done are kept in " + out
-                            + ", and the same command resumes the rest"
+                            + ", and the same command" + (replaces ? " without --replace" : "") + " resumes the rest"
                             + (Files.exists(out.resolve("report.html"))
                                     ? "; the report there is of an earlier run"
                                     : ""));

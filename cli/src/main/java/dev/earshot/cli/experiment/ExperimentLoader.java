@@ -107,7 +107,8 @@ final class ExperimentLoader {
             console.err()
                     .println("note: the study in " + folder + " keeps "
                             + former.getKey().word() + ": "
-                            + former.getValue() + ", with which it was made; another --out gets the default, "
+                            + former.getValue()
+                            + ", with which it was made; another --out or --replace gets the default, "
                             + former.getKey().byDefault());
         }
         return experiment;

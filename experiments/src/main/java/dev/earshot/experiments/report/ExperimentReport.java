@@ -26,6 +26,7 @@ public final class ExperimentReport {
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
                 save(plot.getValue(), pictures, plot.getKey());
             }
+            OutdatedPlots.delete(pictures, plots.keySet());
             save(main, pictures, "main");
             AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, main, plots, environment));
         } catch (IOException e) {

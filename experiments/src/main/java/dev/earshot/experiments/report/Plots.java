@@ -27,6 +27,12 @@ import java.util.stream.IntStream;
 final class Plots {
     static final String TAIL = "tail";
 
+    private static final String GAP = "gap";
+    private static final String AFTER_CHANGE = "after-change";
+
+    /** The plots that only some studies have. */
+    static final List<String> OPTIONAL = List.of(GAP, AFTER_CHANGE);
+
     private static final int STEPS = 200;
 
     /** Figures that differ by more than this factor get a logarithmic axis. */
@@ -184,7 +190,7 @@ final class Plots {
         }
         if (lines.values().stream().flatMap(List::stream).anyMatch(SettingSummary::hasGaps)) {
             along(
-                    "gap" + file,
+                    GAP + file,
                     "Longest gap between decisions, mean over runs" + of,
                     Quantity.GAP,
                     lines,
@@ -193,7 +199,7 @@ final class Plots {
         }
         if (!experiment.axes().get(Key.CHANGE_AT).equals(List.of("never"))) {
             along(
-                    "after-change" + file,
+                    AFTER_CHANGE + file,
                     "Time to decide after the change, median over runs" + of,
                     Quantity.AFTER_CHANGE,
                     lines,

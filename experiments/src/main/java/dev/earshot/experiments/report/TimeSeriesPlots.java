@@ -16,6 +16,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TimeSeriesPlots {
     static final String LATENCY = "latency-over-time";
+    private static final String THROUGHPUT = "throughput-over-time";
+    private static final String TIMEOUT = "timeout-over-time";
+    static final List<String> NAMES = List.of(LATENCY, THROUGHPUT, TIMEOUT);
 
     private TimeSeriesPlots() {}
 
@@ -54,8 +57,8 @@ final class TimeSeriesPlots {
         }
         Map<String, Plot> plots = new LinkedHashMap<>();
         plots.put(LATENCY, latency);
-        plots.put("throughput-over-time", throughput);
-        plots.put("timeout-over-time", timeout);
+        plots.put(THROUGHPUT, throughput);
+        plots.put(TIMEOUT, timeout);
         plots.values().removeIf(Plot::isEmpty);
         return plots;
     }

@@ -8,6 +8,8 @@ import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +80,7 @@ public final class ExperimentRunner {
     }
 
     /**
-     * Runs what is missing.
+     * Runs what is missing, also after values were added to a simulated experiment.
      *
      * @param threads how many simulated runs at a time
      * @return all runs of the experiment, grouped by setting, in the order of repetitions
@@ -98,10 +100,24 @@ public final class ExperimentRunner {
                 results.adopt(sweep.checkAll(threads, progress));
             } else {
                 sweep.checkKept();
+                results.adopt(List.of());
             }
             sweep.all(threads, progress);
             results.seal();
             return sweep.runs();
+        }
+    }
+
+    /**
+     * Deletes the runs of the study in the folder, if it has one. Its origin goes last, so that no crash leaves runs
+     * without one.
+     */
+    public static void discard(Path folder) throws IOException {
+        if (Origin.hasStudy(folder)) {
+            InstanceCsv.discard(folder);
+            for (String file : List.of(ResultFolder.LOG, Rows.FILE, ResultFolder.IDENTITY)) {
+                Files.deleteIfExists(folder.resolve(file));
+            }
         }
     }
 
@@ -171,7 +187,7 @@ public final class ExperimentRunner {
     static BadExperimentException changed(Run run) {
         return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
                 + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
-                + " changed since; choose another folder, or remove that one"));
+                + " changed since; " + ResultFolder.REMEDY));
     }
 
     /** Whether the store has every run that the experiment needs; none is made. */

@@ -5,6 +5,7 @@ import dev.earshot.experiments.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,6 +36,20 @@ public final class InstanceCsv {
         if (!run.measured().rows().isEmpty()) {
             Files.createDirectories(folder.resolve(KEPT));
             AtomicFile.writeLines(kept(run, folder), run.measured().rows().stream());
+        }
+    }
+
+    /** Deletes the file, and the rows that real-time runs have left. */
+    static void discard(Path folder) throws IOException {
+        Files.deleteIfExists(folder.resolve(FILE));
+        if (Files.isDirectory(folder.resolve(KEPT))) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(KEPT))) {
+                for (Path file : files) {
+                    if (file.getFileName().toString().matches("[0-9]+-[0-9]+")) {
+                        Files.delete(file);
+                    }
+                }
+            }
         }
     }
 

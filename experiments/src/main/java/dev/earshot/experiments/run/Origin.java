@@ -59,18 +59,6 @@ public final class Origin {
         return text.toString();
     }
 
-    /** Whether two origins, as lines, are of one experiment, and have different hashes of Earshot. */
-    static boolean differInEarshot(List<String> there, List<String> here) {
-        return !there.contains(CONTENT_OF + "Earshot: " + earshot())
-                && withoutHashes(there).equals(withoutHashes(here));
-    }
-
-    private static List<String> withoutHashes(List<String> lines) {
-        return lines.stream()
-                .map(line -> line.startsWith(CONTENT_OF) ? line.substring(0, line.lastIndexOf(' ')) : line)
-                .toList();
-    }
-
     private static void line(StringBuilder text, String name, Object value) {
         text.append(name).append(": ").append(value).append('\n');
     }

@@ -10,14 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 
 /**
  * The runs of an experiment in a folder. While it runs they are appended to a log, each a whole line with a checksum; a
@@ -25,8 +23,12 @@ import java.util.zip.CRC32;
  * {@code runs.csv}.
  */
 final class ResultFolder implements RunStore, AutoCloseable {
-    private static final String LOG = "runs.log";
+    static final String LOG = "runs.log";
     static final String IDENTITY = "experiment.txt";
+
+    /** What to do about a folder that an experiment cannot continue. */
+    static final String REMEDY = "choose another folder with --out, or discard these results with --replace";
+
     private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Place(int setting, int repetition) implements Comparable<Place> {
@@ -41,13 +43,15 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private final Experiment experiment;
     private final Path folder;
     private final SortedMap<Place, Run> runs = new TreeMap<>();
-    private final FileChannel log;
+    /** Null until the folder is that of this experiment and this Earshot. */
+    private FileChannel log;
+
     private boolean ofOtherEarshot;
     private long synced = System.nanoTime();
 
     /**
-     * Those in the folder, which is made if there is none. Simulated runs of another Earshot are read too, and must be
-     * {@linkplain #isOfOtherEarshot checked}.
+     * Those in the folder, which is made if there is none. A simulated experiment may have gained values, and its runs may be
+     * {@linkplain #isOfOtherEarshot of another Earshot}. No run may be added before {@link #adopt}.
      *
      * @throws BadExperimentException if it has the runs of another experiment, or of other code
      */
@@ -60,135 +64,86 @@ final class ResultFolder implements RunStore, AutoCloseable {
         this(experiment, folder, identity, false);
     }
 
-    private ResultFolder(Experiment experiment, Path folder, String identity, boolean mayUpgrade) {
+    private ResultFolder(Experiment experiment, Path folder, String identity, boolean continues) {
         this.experiment = experiment;
         this.folder = folder;
         try {
             Files.createDirectories(folder);
-            claim(identity, mayUpgrade);
-            read(folder.resolve(Rows.FILE), false);
-            read(folder.resolve(LOG), true);
-            log = FileChannel.open(
-                    folder.resolve(LOG),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.APPEND);
-            // whatever was torn ends here
-            append("\n");
+            if (!Origin.hasStudy(folder)) {
+                claim(identity);
+            }
+            // real-time runs cannot be checked, and their settings must take turns from the start
+            boolean mayChange = continues
+                    && experiment.settings().stream()
+                            .noneMatch(setting -> setting.parameters().real());
+            if (read(identity, mayChange).isSame() || !mayChange) {
+                openLog();
+            }
+        } catch (StoredRuns.ForeignRunsException e) {
+            throw new BadExperimentException(List.of(
+                    folder + " " + e.getMessage() + "; " + (continues ? REMEDY : "choose another folder with --out")));
         } catch (IOException e) {
             throw new UncheckedIOException("the folder " + folder + " cannot be used for results", e);
         }
     }
 
-    private void claim(String identity, boolean mayUpgrade) throws IOException {
-        Path file = folder.resolve(IDENTITY);
-        if (!Files.exists(file)) {
-            if (Files.exists(folder.resolve(Rows.FILE))) {
-                throw new BadExperimentException(List.of(folder + " has runs.csv without " + IDENTITY
-                        + ", so nobody knows of which experiment; choose another folder"));
-            }
-            AtomicFile.write(file, identity);
-            return;
-        }
-        List<String> here = identity.lines().toList();
-        List<String> there = new ArrayList<>();
-        ResultLineReader.read(file, (line, number) -> {
-            if (number <= here.size()) {
-                there.add(line);
-            }
-        });
-        ofOtherEarshot = mayUpgrade && Origin.differInEarshot(there, here) && isRepeatable();
-        for (int i = 0; i < here.size() && !ofOtherEarshot; i++) {
-            if (i >= there.size() || !here.get(i).equals(there.get(i))) {
-                throw new BadExperimentException(List.of(difference(there, here, i)));
-            }
-        }
-    }
-
-    /** Whether every stored run can be read, and made again to the same figures. */
-    private boolean isRepeatable() throws IOException {
-        List<String> header = new ArrayList<>();
+    private void claim(String identity) throws IOException {
         if (Files.exists(folder.resolve(Rows.FILE))) {
-            ResultLineReader.read(folder.resolve(Rows.FILE), (line, number) -> {
-                if (number == 1) {
-                    header.add(line);
-                }
-            });
+            throw new BadExperimentException(List.of(folder + " has runs.csv without " + IDENTITY
+                    + ", so nobody knows of which experiment; choose another folder"));
         }
-        return headers().containsAll(header)
-                && experiment.settings().stream()
-                        .noneMatch(setting -> setting.parameters().real());
+        AtomicFile.write(folder.resolve(IDENTITY), identity);
     }
 
-    /** The header of each layout, the newest first. */
-    private List<String> headers() {
-        return IntStream.range(0, Rows.LAYOUT)
-                .mapToObj(age -> Rows.header(experiment, Rows.LAYOUT - age))
-                .toList();
+    private OriginComparison read(String identity, boolean mayChange) throws IOException {
+        List<String> stored = Origin.read(folder);
+        OriginComparison origins = new OriginComparison(stored, identity.lines().toList());
+        StoredRuns rows = new StoredRuns(experiment, folder, stored);
+        ofOtherEarshot = mayChange && origins.isOfOtherEarshot() && rows.haveKnownLayout();
+        Optional<String> refusal =
+                origins.otherStudy(mayChange).or(() -> origins.changedContent().filter(any -> !ofOtherEarshot));
+        if (refusal.isPresent()) {
+            throw new StoredRuns.ForeignRunsException(refusal.get());
+        }
+        rows.read(this::put);
+        return origins;
     }
 
-    /** Whether another Earshot made the runs. None may be added before all are repeated and {@link #adopt}ed. */
+    private void openLog() throws IOException {
+        log = FileChannel.open(
+                folder.resolve(LOG), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+        // whatever was torn ends here
+        append("\n");
+    }
+
+    /** Whether another Earshot made the runs. They must all be repeated before they are {@link #adopt}ed. */
     boolean isOfOtherEarshot() {
         return ofOtherEarshot;
     }
 
-    /** Records that this Earshot makes the same runs, and keeps them with all that it measures. */
+    /**
+     * Makes the folder that of this experiment and this Earshot. The log can be read only under the origin with which it was
+     * written, so its runs are sorted in first. After a crash at any point, the folder still has all runs.
+     *
+     * @param repeated stored runs, with all that this Earshot measures
+     */
     void adopt(List<Run> repeated) {
-        repeated.forEach(this::add);
+        if (log != null) {
+            return;
+        }
+        repeated.forEach(this::put);
         try {
-            log.force(false);
+            writeRuns();
+            Files.deleteIfExists(folder.resolve(LOG));
             AtomicFile.write(folder.resolve(IDENTITY), Origin.of(experiment));
-            ofOtherEarshot = false;
+            openLog();
         } catch (IOException e) {
             throw new UncheckedIOException("results cannot be written to " + folder, e);
         }
     }
 
-    /** Says how two origins differ, whose lines agree before this index. */
-    private String difference(List<String> stored, List<String> given, int index) {
-        String there = index < stored.size() ? stored.get(index) : "";
-        String here = given.get(index);
-        if (here.startsWith(Origin.CONTENT_OF) && (there.isEmpty() || there.startsWith(Origin.CONTENT_OF))) {
-            String name = here.substring(Origin.CONTENT_OF.length(), here.lastIndexOf(": "));
-            return folder + " has runs from before " + name + " was changed, which are not to be mixed with new ones;"
-                    + " choose another folder, or remove that one";
-        }
-        // a key that has its default may have no line
-        String how = lacksKeyOf(stored, here)
-                ? "only this one has '" + here + "'"
-                : lacksKeyOf(given, there)
-                        ? "only that one has '" + there + "'"
-                        : "there '" + there + "', here '" + here + "'";
-        return folder + " has the runs of another experiment: " + how + "; choose another folder with --out";
-    }
-
-    private static boolean lacksKeyOf(List<String> lines, String line) {
-        String key = line.substring(0, line.indexOf(':') + 1);
-        return !line.startsWith(Origin.CONTENT_OF) && lines.stream().noneMatch(it -> it.startsWith(key));
-    }
-
-    private void read(Path file, boolean checked) throws IOException {
-        if (!Files.exists(file)) {
-            return;
-        }
-        List<RunCsvHeader> layouts = headers().stream().map(RunCsvHeader::new).toList();
-        ResultLineReader.read(file, (line, number) -> {
-            int end = checked ? line.lastIndexOf(' ') : line.length();
-            if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {
-                layouts.stream()
-                        .flatMap(columns -> columns.run(line.substring(0, end)).stream())
-                        .findFirst()
-                        .filter(run -> run.setting() >= 0
-                                && run.setting() < experiment.settings().size())
-                        .ifPresent(run -> runs.put(new Place(run.setting(), run.repetition()), run));
-            }
-        });
-    }
-
-    private static String checksum(String text) {
-        CRC32 crc = new CRC32();
-        crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return Long.toHexString(crc.getValue());
+    private void put(Run run) {
+        runs.put(new Place(run.setting(), run.repetition()), run);
     }
 
     @Override
@@ -203,11 +158,10 @@ final class ResultFolder implements RunStore, AutoCloseable {
 
     @Override
     public synchronized void add(Run run) {
-        runs.put(new Place(run.setting(), run.repetition()), run);
-        String row = Rows.row(run, experiment, Rows.LAYOUT);
+        put(run);
         try {
             InstanceCsv.keep(run, folder);
-            append(row + " " + checksum(row) + "\n");
+            append(StoredRuns.logLine(Rows.withoutArguments(run, experiment, Rows.LAYOUT)));
             if (System.nanoTime() - synced > SYNC_NANOS) {
                 log.force(false);
                 synced = System.nanoTime();
@@ -232,25 +186,31 @@ final class ResultFolder implements RunStore, AutoCloseable {
 
     /** Sorts everything into {@code runs.csv} and ends the log. */
     synchronized void seal() {
-        int layout =
-                runs.values().stream().mapToInt(run -> run.measured().layout()).reduce(1, Math::max);
         try {
-            AtomicFile.writeLines(
-                    folder.resolve(Rows.FILE),
-                    Stream.concat(
-                            Stream.of(Rows.header(experiment, layout)),
-                            runs.values().stream().map(run -> Rows.row(run, experiment, layout))));
-            log.close();
-            Files.delete(folder.resolve(LOG));
+            writeRuns();
+            close();
+            Files.deleteIfExists(folder.resolve(LOG));
         } catch (IOException e) {
             throw new UncheckedIOException("results cannot be written to " + folder, e);
         }
     }
 
+    private void writeRuns() throws IOException {
+        int layout =
+                runs.values().stream().mapToInt(run -> run.measured().layout()).reduce(1, Math::max);
+        AtomicFile.writeLines(
+                folder.resolve(Rows.FILE),
+                Stream.concat(
+                        Stream.of(Rows.header(experiment, layout)),
+                        runs.values().stream().map(run -> Rows.row(run, experiment, layout))));
+    }
+
     @Override
     public synchronized void close() {
         try {
-            log.close();
+            if (log != null) {
+                log.close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("the log of results in " + folder + " cannot be closed", e);
         }

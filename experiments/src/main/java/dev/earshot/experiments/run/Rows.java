@@ -1,13 +1,16 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs as lines of comma-separated values (RFC 4180), one a line, without line breaks in values. */
@@ -28,6 +31,8 @@ public final class Rows {
 
     private static final Pattern PLAIN = Pattern.compile("[^\",\r\n]*");
 
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+
     private Rows() {}
 
     /**
@@ -36,18 +41,43 @@ public final class Rows {
      * @param layout from 1 to {@link #LAYOUT}
      */
     static String header(Experiment experiment, int layout) {
-        return line(experiment, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, layout);
+        return header(used(experiment), layout) + arguments(experiment, GridAxis::name, layout);
+    }
+
+    /** The same without swept arguments, for a study that uses these optional keys. */
+    static String header(Predicate<Key> used, int layout) {
+        return line(used, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, layout);
+    }
+
+    private static Predicate<Key> used(Experiment experiment) {
+        return key -> key.isNamed(experiment.axes().get(key));
+    }
+
+    /** The columns of swept arguments, which end a line. */
+    private static String arguments(Experiment experiment, Function<GridAxis, String> text, int layout) {
+        return layout < 7
+                ? ""
+                : experiment.arguments().stream()
+                        .map(argument -> "," + quoted(text.apply(argument)))
+                        .collect(Collectors.joining());
     }
 
     static String column(Key key) {
         return key.word().replace('-', '_');
     }
 
-    /** The run as a line under that header, without its end. */
+    /** The run as a line under the experiment's header, without its end. */
     static String row(Run run, Experiment experiment, int layout) {
+        Setting setting = experiment.settings().get(run.setting());
+        return withoutArguments(run, experiment, layout)
+                + arguments(experiment, argument -> argument.valueIn(setting), layout);
+    }
+
+    /** The same without swept arguments. */
+    static String withoutArguments(Run run, Experiment experiment, int layout) {
         Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
         return line(
-                experiment,
+                used(experiment),
                 run.setting() + "," + run.repetition() + "," + run.seed(),
                 key -> quoted(texts.get(key)),
                 run.measured().texts(),
@@ -56,8 +86,7 @@ public final class Rows {
 
     /** No column of a release ever moves, so keys and measurements alternate. */
     private static String line(
-            Experiment experiment, String start, Function<Key, String> text, List<String> measured, int layout) {
-        Predicate<Key> used = key -> key.isNamed(experiment.axes().get(key));
+            Predicate<Key> used, String start, Function<Key, String> text, List<String> measured, int layout) {
         List<String> fields = new ArrayList<>(List.of(start));
         Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
         fields.addAll(measured.subList(0, ORIGINAL));
@@ -107,9 +136,12 @@ public final class Rows {
     }
 
     private static String quoted(String text) {
-        return PLAIN.matcher(text).matches()
-                ? text
-                : '"' + text.replace("\"", "\"\"").replaceAll("\\R", " ") + '"';
+        return PLAIN.matcher(text).matches() ? text : '"' + onOneLine(text).replace("\"", "\"\"") + '"';
+    }
+
+    /** A value as it is read back. */
+    static String onOneLine(String text) {
+        return LINE_BREAK.matcher(text).replaceAll(" ");
     }
 
     static List<String> fields(String row) {
