@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A study says how much the runtime helped, and measures the rounds alone if it is asked to. */
 class RuntimeHelpTest {
-    private static final String PLAIN = "; to measure it without help, use --set rules=plain";
-    private static final String FELL_BACK = " had help from the runtime: 4 instances fell back to timed rounds";
+    private static final String PLAIN = "rules: 0.6; to measure the timeout alone, use --set rules=plain";
+    private static final String FELL_BACK = ": 4 instances fell back to timed rounds";
 
     @TempDir
     Path folder;
@@ -107,7 +107,7 @@ class RuntimeHelpTest {
                 .contains("  fell back", "  4 of 4", "  0 of 4", "  fallback: 4 instances fell back to timed rounds\n")
                 .contains(" refuted=0 fell_back=4");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
-                .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)$", "$1"))
+                .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)(,[^,]*){4}$", "$1"))
                 .containsExactly("fell_back,overridden", "1,1", "1,1", "1,1", "1,1", "0,0", "0,0", "0,0", "0,0");
         assertThat(folder.resolve("e/report.html"))
                 .content()
@@ -118,43 +118,40 @@ class RuntimeHelpTest {
 
     @Tag("medium")
     @Test
-    void a_ranking_warns_if_the_fastest_setting_had_help() {
-        belowTheRoundTrip().with("timeout=120ms,170ms").run("--out", "e");
+    void a_ranking_names_its_rules_once_whether_help_was_counted_or_not() {
+        Study unhelped = belowTheRoundTrip().with("timeout=190ms,200ms");
 
-        assertThat(folder.resolve("e/report.html"))
-                .content()
-                .containsPattern("warning: the fastest setting \\(.*120ms\\)" + FELL_BACK + ".*" + PLAIN);
+        assertThat(unhelped.run("--out", "e").out()).containsOnlyOnce(PLAIN).doesNotContain("fallback:");
+        assertThat(folder.resolve("e/report.html")).content().containsOnlyOnce(PLAIN);
+        assertThat(unhelped.with("timeout=120ms,190ms").run("--out", "helped").out())
+                .containsOnlyOnce(PLAIN)
+                .contains("lowest mean latency: timeout=190ms; worse: 120ms\n", "fallback: 4 instances");
+        assertThat(unhelped.with("rules=plain").run("--out", "plain").out()).contains("  rules: plain\n");
     }
 
     @Tag("medium")
     @Test
-    void tuning_warns_only_if_the_winner_had_help() {
-        Study study = belowTheRoundTrip();
-
-        assertThat(study.run("tune", "--over", "timeout=110ms..170ms").out())
-                .containsPattern(
-                        "  warning: [0-9.]+ms had help from the runtime: [0-9]+ instances fell back.*" + PLAIN);
-        assertThat(study.run("tune", "--over", "timeout=150ms..400ms").out())
+    void a_search_names_its_rules_once_and_counts_the_help() {
+        assertThat(belowTheRoundTrip()
+                        .run("tune", "--over", "timeout=150ms..400ms")
+                        .out())
                 .contains("  fallback: ", "  best: ")
-                .contains("  150ms (helped) ", "  400ms  ", "use --set rules=plain")
-                .doesNotContain("warning:");
+                .containsOnlyOnce(PLAIN);
     }
 
     @Tag("medium")
     @Test
-    void a_comparison_warns_of_the_help_of_the_side_that_it_favours() {
+    void a_comparison_names_its_rules_once_and_counts_the_help_of_each_side() {
         belowTheRoundTrip().run("--out", "helped");
         belowTheRoundTrip().with("timeout=190ms").run("--out", "quick");
         belowTheRoundTrip().with("timeout=170ms").run("--out", "slow");
 
         assertThat(compared("slow", "helped"))
-                .contains("better", "  warning: the second" + FELL_BACK, "  the first" + FELL_BACK);
-        assertThat(compared("helped", "slow"))
-                .contains("worse", "  warning: the first" + FELL_BACK, "  the second" + FELL_BACK);
+                .contains("better", "  the second" + FELL_BACK, "  the first" + FELL_BACK)
+                .containsOnlyOnce(PLAIN);
         assertThat(compared("helped", "quick"))
                 .contains("better", "  the first" + FELL_BACK)
-                .contains(PLAIN)
-                .doesNotContain("warning:");
+                .doesNotContain("the second:");
     }
 
     private String compared(String first, String second) {
@@ -225,7 +222,7 @@ class RuntimeHelpTest {
                         " 120 of 120 ",
                         "  overridden: in 120 instances, timeouts were changed or rounds held back\n",
                         "  fallback: 2 instances",
-                        "  helped: 1 of 1 setting had help from the runtime; to measure the timeout alone, use --set rules=plain\n")
+                        "  rules: 0.8; to measure the timeout alone, use --set rules=plain\n")
                 .endsWith(" overridden=120\n");
     }
 
@@ -236,18 +233,6 @@ class RuntimeHelpTest {
 
         assertThat(Study.mean(cell)).isGreaterThan(800);
         assertThat(cell.requiredAt("/origins/overridden").asInt()).isZero();
-    }
-
-    @Tag("medium")
-    @Test
-    void every_helped_row_of_a_ranking_is_marked() {
-        Ran ran = belowTheRoundTrip().with("timeout=120ms,170ms,190ms").run("--out", "e");
-
-        assertThat(ran.out()).contains("lowest mean latency: timeout=190ms; worse: 120ms (helped), 170ms (helped)\n");
-        assertThat(folder.resolve("e/report.html"))
-                .content()
-                .contains("120ms (helped)", "170ms (helped)", "helped: 2 of 3 settings")
-                .doesNotContain("190ms (helped)");
     }
 
     @Tag("medium")

@@ -50,19 +50,25 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_slow_timeout_does_not_win_because_the_fast_ones_end_within_the_warm_up() {
+    void a_timed_warm_up_takes_no_instance_from_a_fast_setting() {
         Study study = lastVoting().with("crash=p0", "instances=20", "warm-up=2s", "repetitions=8");
 
         assertThat(study.with("timeout=20ms,200ms,100s").run("--out", "all").out())
+                .contains("lowest mean latency: timeout=20ms; worse: 200ms; too few runs finish: 100s");
+    }
+
+    @Test
+    void a_slow_timeout_of_a_stored_study_does_not_win_because_the_fast_ones_end_within_the_warm_up() {
+        Study study =
+                lastVoting().with("crash=p0", "instances=20", "warm-up=2s", "warm-up-rule=within", "repetitions=8");
+
+        assertThat(study.with("timeout=20ms,200ms,100s").run("--out", "all").out())
                 .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up;"
-                        + " decides too few: 100s");
+                        + " too few runs finish: 100s");
         assertThat(folder.resolve("all/report.html"))
                 .content()
                 .contains("No setting is ranked, since timeout=20ms ended within the warm-up", "cannot tell, since")
                 .doesNotContain("<td>as good");
-        assertThat(study.run("tune", "--over", "timeout=20ms..200ms").out())
-                .containsPattern("no winner: the runs of 20ms to .* ended within the warm-up")
-                .contains("confirmed=0");
 
         study.with("timeout=20ms").run("--out", "fast");
         study.with("timeout=200ms").run("--out", "slow");
@@ -72,30 +78,39 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_setting_is_not_judged_by_the_slow_runs_that_alone_outlast_the_warm_up() {
+    void a_stored_setting_has_the_figures_of_the_slow_runs_that_outlast_the_warm_up_and_is_not_judged_by_them() {
         Study study = lastVoting()
                 .with("change-at=uniform(0ms, 1s)", "later-delay=20ms", "timeout=200ms")
-                .with("instances=50", "warm-up=400ms", "repetitions=40");
+                .with("instances=50", "warm-up=400ms", "warm-up-rule=within", "repetitions=40");
 
         assertThat(study.with("delay=1ms,5ms").run("--out", "both").out())
-                .contains("cannot tell, since delay=1ms ended within the warm-up");
+                .containsPattern("1ms +40 +100 % +[0-9.]+ ")
+                .contains("is that of 0.8.0", "cannot tell, since delay=1ms ended within the warm-up");
 
         study.with("delay=1ms").run("--out", "fast");
         study.run("--out", "slow");
         assertThat(compared("fast", "slow", "delay"))
                 .contains("ended within their warm-up")
-                .doesNotContain("better", "time per decision");
+                .doesNotContain("better", "worse");
     }
 
     @Test
     void a_headline_leaves_out_a_setting_whose_rival_ends_within_the_warm_up() {
         lastVoting()
-                .with("crash=p0", "warm-up=2s", "repetitions=8", "timeout=20ms,200ms", "instances=20,200", "x=timeout")
+                .with("crash=p0", "warm-up=2s", "warm-up-rule=within", "repetitions=8")
+                .with("timeout=20ms,200ms", "instances=20,200", "x=timeout")
                 .run("--out", "e");
 
         assertThat(folder.resolve("e/report.html"))
                 .content()
                 .contains("Among the 2 of 4 settings that outlasted the warm-up along with all rivals");
+    }
+
+    @Test
+    void a_warm_up_that_cannot_end_is_refused() {
+        Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
+
+        assertThat(ran.err()).contains("instances take no time, so the warm-up never ends");
     }
 
     @Test
@@ -169,6 +184,6 @@ class StudyCaveatsTest {
         lastVoting().run("--out", "e");
 
         assertThat(lastVoting().with("monitor=10%").run("--out", "e").err())
-                .contains("another experiment: only this one has 'monitor: [0.1]'");
+                .contains("e has runs with monitor: all, a value that this study lacks");
     }
 }

@@ -120,18 +120,19 @@ class TailTest {
     @Tag("medium")
     @Test
     void a_warm_up_is_left_out_by_count_or_by_time() throws IOException {
-        JsonNode cells = json("experiment" + STEADY + " --set pause=p0@0ms..1s --set warm-up=none,1,1s,50s")
+        JsonNode cells = json("experiment" + STEADY + " --set pause=p0@0ms..1s --set warm-up=none,1,1s,10")
                 .at("/experiment/cells");
 
         assertThat(millis(cells.get(0), "max")).isGreaterThan(1000);
-        for (JsonNode warm : List.of(cells.get(1), cells.get(2))) {
-            assertThat(warm.at("/instance_latency_ns/count").asInt()).isEqualTo(18);
+        for (JsonNode warm : List.of(cells.get(1), cells.get(2), cells.get(3))) {
+            assertThat(warm.at("/instance_latency_ns/count").asInt()).isEqualTo(20);
             assertThat(millis(warm, "max")).isEqualTo(20);
             assertThat(warm.at("/decisions_per_s/estimate").asDouble()).isEqualTo(50);
-            assertThat(warm.get("throughput_per_s")).isEqualTo(cells.at("/0/throughput_per_s"));
+            assertThat(warm.at("/decided_fraction/estimate").asDouble()).isEqualTo(1);
         }
-        assertThat(cells.at("/3/instance_latency_ns").isNull()).isTrue();
-        assertThat(ran(folder, "experiment" + STEADY + " --set warm-up=10").err())
+        assertThat(cells.findValuesAsText("instances")).endsWith("40");
+        assertThat(ran(folder, "experiment" + STEADY + " --set warm-up=10 --set warm-up-rule=within")
+                        .err())
                 .contains("that leaves nothing to measure, since instances is 10");
     }
 
@@ -158,9 +159,9 @@ class TailTest {
         assertThat(json("merge o")
                         .at("/experiment/cells/0/instance_latency_ns/count")
                         .asInt())
-                .isEqualTo(14);
+                .isEqualTo(20);
         assertThat(Files.readAllLines(folder.resolve("o/instances.csv")))
-                .hasSize(21)
+                .hasSize(27)
                 .filteredOn(row -> row.endsWith(",1"))
                 .hasSize(6);
     }

@@ -43,7 +43,7 @@ class ExperimentTest {
                 .endsWith("ToyOneThirdRule 4 backoff(5ms, factor 2, cap 1s)")
                 .doesNotHaveDuplicates();
         assertThat(experiment.varied()).containsExactly(Key.PROTOCOL, Key.N, Key.TIMEOUT);
-        assertThat(experiment.x()).isEqualTo(Key.TIMEOUT);
+        assertThat(experiment.x().key()).isEqualTo(Key.TIMEOUT);
         assertThat(experiment.repetitions()).isEqualTo(7);
     }
 
@@ -77,7 +77,7 @@ class ExperimentTest {
                         x.yaml:9: crash: p7 does not exist; the processes are p0 to p2
                         x.yaml:10: load: a load cannot begin with a pause; expected a rate or a window above 0
                         x.yaml:11: repetitions: expected a whole number of at least 1, but got 'many'
-                        x.yaml:12: until: 'soon' is not understood; expected mean or a quantile, and how exactly it is to be known, as in p50 within 5%
+                        x.yaml:12: until: 'soon' is not understood; expected mean, gap or a quantile, and how exactly it is to be known, as in p50 within 5%
                         x.yaml:14: engine: 'ns-3' is not understood; expected simulated, akka or processes
                         """);
     }

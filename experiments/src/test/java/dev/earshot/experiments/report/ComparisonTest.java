@@ -39,6 +39,8 @@ class ComparisonTest {
         List<Double> decided = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Measurements measured = new Measurements()
+                    .set(Metric.PROPOSED, 1)
+                    .set(Metric.DECIDED, latency.applyAsDouble(i) == NEVER ? 0 : 1)
                     .set(Metric.LATENCY, latency.applyAsDouble(i))
                     .set(Metric.LATENCY_P99, within.applyAsDouble(i))
                     .set(Metric.BROKEN, broken.applyAsDouble(i));
@@ -57,7 +59,8 @@ class ComparisonTest {
                 List.of(new Comparison.Compared(
                         Map.of(), first, second, Difference.between(first.latencies, second.latencies))),
                 List.of(first),
-                List.of(second));
+                List.of(second),
+                Criterion.MEAN);
     }
 
     private static Set<Criterion> worse(ComparedRuns first, ComparedRuns second) {

@@ -80,7 +80,8 @@ class ExperimentReportTest {
         String page = page("timeout: [10ms, 20ms]\n", new int[] {1234, 2000}, new int[] {20});
 
         assertThat(page)
-                .containsPattern("</h1>\n<p class=\"headline\">[^<]* 1234 [^<]*</p>\n<figure id=\"plot-main\">");
+                .containsPattern(
+                        "</h1>\n<p class=\"headline\">[^<]* 1234 [^<]*</p>\n<p class=\"muted\">rules: [^<]*</p>\n<figure id=\"plot-main\">");
     }
 
     @Test
@@ -153,7 +154,7 @@ class ExperimentReportTest {
 
         assertThat(page(timeouts, millis, new int[] {13, 20, 20, 20}))
                 .contains(
-                        "all | 20ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | mean, p99 of 8* ms<",
+                        "all | 20ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | mean<",
                         "all | 30ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | <",
                         "all | 40ms | 100 % | 9 [9, 9] | 1.125 [1.125, 1.125] | worse | <")
                 .containsPattern("10ms . 65 % .* left out");

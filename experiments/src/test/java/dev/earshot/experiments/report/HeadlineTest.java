@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Toys;
-import dev.earshot.experiments.outcome.ResultOriginsColumns;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
@@ -19,7 +18,7 @@ class HeadlineTest {
 
     /**
      * The sentence for settings with these latencies in ms. After a number, ! violates a claim, ? decides nothing,
-     * ~ varies by half, against its neighbours, + had help, and u did not count its help.
+     * and ~ varies by half, against its neighbours.
      */
     private static String headline(String grid, String latencies) {
         Experiment experiment = Toys.read("protocol: ToyOneThirdRule\nn: 3\nrepetitions: 20\n" + grid);
@@ -36,14 +35,9 @@ class HeadlineTest {
     private static Measurements measured(String setting, int run) {
         double nanos =
                 1e6 * Integer.parseInt(setting.replaceAll("\\D", "")) * (setting.contains("~") ? 0.5 + run % 2 : 1);
-        Measurements zeros = new Measurements();
-        Stream.of(Metric.values()).forEach(metric -> zeros.set(metric, 0));
-        List<String> texts = new ArrayList<>(zeros.texts());
-        if (!setting.contains("u")) {
-            ResultOriginsColumns.NAMES.forEach(name -> texts.set(Measurements.COLUMNS.indexOf(name), "0"));
-            texts.set(Measurements.COLUMNS.indexOf("overridden"), setting.contains("+") ? "1" : "0");
-        }
-        return Measurements.parse(Measurements.COLUMNS, texts)
+        Measurements measured = new Measurements();
+        Stream.of(Metric.values()).forEach(metric -> measured.set(metric, 0));
+        return measured.set(Metric.PROPOSED, 1)
                 .set(Metric.DECIDED, setting.contains("?") ? 0 : 1)
                 .set(Metric.LATENCY, setting.contains("?") ? Double.POSITIVE_INFINITY : nanos)
                 .set(Metric.BROKEN, setting.contains("!") ? 1 : 0);
@@ -66,18 +60,8 @@ class HeadlineTest {
     }
 
     @Test
-    void no_value_is_named_where_the_terminal_cannot_tell() {
-        assertThat(headline(TWO, "100 130~")).contains("the runs cannot tell");
-    }
-
-    @Test
-    void the_help_of_the_winner_is_stated_and_so_is_help_that_was_not_counted() {
-        assertThat(headline(TWO, "100+ 200")).endsWith(" ms; the runtime helped this setting.");
-        assertThat(headline(TWO, "100 200+")).endsWith(" ms; the runtime helped 1 other setting.");
-        assertThat(headline(THREE, "100 102+ 300"))
-                .endsWith("and so is one other; the runtime helped 1 of the 2 leading settings.");
-        assertThat(headline(TWO, "100u 200u"))
-                .endsWith("; the runtime may have helped in ways that these runs did not count.");
+    void a_value_that_no_rival_can_beat_is_named_even_if_a_rival_may_be_as_good() {
+        assertThat(headline(TWO, "100 130~")).contains("timeout=1s is within 5 % of the lowest");
     }
 
     @Test
@@ -93,7 +77,7 @@ class HeadlineTest {
     @Test
     void nothing_is_called_fast_without_a_comparison() {
         assertThat(headline(TWO, "1? 100"))
-                .isEqualTo("Only timeout=2s decided 99 % of the instances, with a mean latency of 100 [100, 100] ms.");
+                .isEqualTo("Only timeout=2s finished 99 % of the runs, with a mean latency of 100 [100, 100] ms.");
         assertThat(headline(TWO, "1? 1?")).isEqualTo("No latency was measured; 40 of 40 instances stayed undecided.");
         assertThat(headline(TWO, "1! 2!"))
                 .startsWith("No setting is ranked, since none ran without violating a claim;");
@@ -115,9 +99,8 @@ class HeadlineTest {
 
         assertThat(headline(TWO + "delay: [1ms, 2ms]\n", "10 20 30 40"))
                 .endsWith(start + "each of the 2 values of delay.");
-        assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms]\n", "10 20 40 30+ 50~ 51~"))
-                .endsWith(start + "delay=1ms and timeout=2s for delay=2ms, while the runs cannot tell for delay=3ms;"
-                        + " the runtime helped 1 of the 2 leading settings.");
+        assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms]\n", "10 20 40 30 50~ 51~"))
+                .endsWith(start + "delay=1ms and timeout=2s for delay=2ms, while the runs cannot tell for delay=3ms.");
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 40 30 50~ 51~"))
                 .endsWith(start + "2 of the 4 values of delay, but worse for 1, while the runs cannot tell for 1.");
     }

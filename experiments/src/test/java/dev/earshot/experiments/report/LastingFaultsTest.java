@@ -7,6 +7,7 @@ import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.statistics.CostRatio;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,13 +130,20 @@ class LastingFaultsTest {
     /** OneThirdRule is quicker before and after the crash, in which it decides nothing. */
     @Tag("medium")
     @Test
-    void a_stall_that_begins_in_the_warm_up_counts_from_its_end() throws InterruptedException {
+    void a_stall_that_begins_in_the_warm_up_is_a_gap_from_its_end() throws InterruptedException {
         String stall = "n: 3; journal: 0ms; warm-up: 110ms; crash: p2@90ms..5s";
 
         Comparison comparison =
                 compare(study("ToyLastVoting", stall, "20ms", 10), study("ToyOneThirdRule", stall, "20ms", 10));
 
-        assertThat(comparison.regressions(TOLERANCE)).hasSize(1);
+        assertThat(comparison.withGoal(Criterion.GAP).regressions(TOLERANCE)).hasSize(1);
+        assertThat(comparison
+                        .allSecond()
+                        .get(0)
+                        .sample(LatencyStatistic.GAP)
+                        .orElseThrow()
+                        .estimate(LatencyStatistic.GAP))
+                .isBetween(4.89e9, 5.5e9);
     }
 
     @Test

@@ -32,13 +32,19 @@ class RankingTest {
             for (int i = 0; i < repetitions; i++) {
                 Measurements measured = new Measurements();
                 Stream.of(Metric.values()).forEach(metric -> measured.set(metric, 0));
-                measured.set(Metric.DECIDED, 1)
-                        .set(Metric.LATENCY, millis[setting] * 1e6)
+                measured.set(Metric.PROPOSED, 1)
+                        .set(Metric.DECIDED, 1)
+                        .set(Metric.LATENCY, nanos(millis[setting], i + setting))
                         .set(Metric.BROKEN, i == 0 && violating.contains(setting) ? 1 : 0);
                 runs.add(new Run(setting, i, i, measured));
             }
         }
         return Summary.of(experiment, runs);
+    }
+
+    /** A negative latency stands for one that varies by half, against its neighbours. */
+    private static double nanos(int millis, int run) {
+        return 1e6 * (millis < 0 ? -millis * (0.5 + run % 2) : millis);
     }
 
     private static String sentence(Summary summary) {
@@ -64,6 +70,14 @@ class RankingTest {
     void a_slightly_slower_setting_is_said_to_be_within_the_tolerance() {
         assertThat(sentence(summary(20, Set.of(), 100, 104, 110)))
                 .isEqualTo("lowest mean latency: timeout=1s; within 5 %: 2s; worse: 3s");
+    }
+
+    @Test
+    void a_setting_that_is_worse_does_not_make_a_winner_of_the_lowest_estimate() throws Exception {
+        Summary summary = summary(20, Set.of(), 900, -110, -100);
+
+        assertThat(sentence(summary)).isEqualTo("lowest mean latency: cannot tell which of timeout=2s, 3s; worse: 1s");
+        assertThat(page(summary)).contains("the runs cannot tell which").doesNotContain("| mean", "| p99 of");
     }
 
     @Test

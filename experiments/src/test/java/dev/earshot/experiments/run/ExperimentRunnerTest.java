@@ -137,8 +137,7 @@ class ExperimentRunnerTest {
         assertThat(done).containsExactly(25L, 26L);
         assertThatThrownBy(() -> run(LOSSY.replace("loss: 0.1", "loss: 0.2"), folder, 1))
                 .isInstanceOf(BadExperimentException.class)
-                .hasMessage(folder + " has the runs of another experiment: there 'loss: [0.1]', here 'loss: [0.2]';"
-                        + " choose another folder with --out");
+                .hasMessage(folder + " has runs with loss: 0.1, a value that this study lacks; " + ResultFolder.REMEDY);
     }
 
     @Test
@@ -153,7 +152,7 @@ class ExperimentRunnerTest {
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(
                         "run 0 of setting 0 in the folder of results is not what it is when it is run now: Earshot or"
-                                + " the protocol has changed since; choose another folder, or remove that one");
+                                + " the protocol has changed since; " + ResultFolder.REMEDY);
     }
 
     @Test

@@ -132,8 +132,7 @@ class OriginsTest {
         assertThatThrownBy(() -> run(1))
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(folder.resolve("out") + " has runs from before " + changed
-                        + " was changed, which are not to be mixed with new ones; choose another folder, or remove"
-                        + " that one");
+                        + " was changed, which are not to be mixed with new ones; " + ResultFolder.REMEDY);
     }
 
     @Tag("medium")
@@ -147,7 +146,7 @@ class OriginsTest {
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(folder.resolve("out") + " has the runs of another experiment: there 'cores: 1000', here"
                         + " 'cores: " + Runtime.getRuntime().availableProcessors()
-                        + "'; choose another folder with --out");
+                        + "'; " + ResultFolder.REMEDY);
         assertThat(Origin.of(Toys.read("protocol: ToyOneThirdRule\n"))).doesNotContain("cores");
     }
 
