@@ -146,7 +146,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
 
     DelayFile.Reading readCumulative() {
         CumulativeHistogram histogram =
-                new CumulativeHistogram(options, () -> DelayListReader.scale(columns, bounds, options));
+                new CumulativeHistogram(options, DelayListReader.scale(columns, bounds, options));
         MetricRowFilter units = new MetricRowFilter(columns, bounds, options);
         CellNumberParser numbers = columns.numbers(counts);
         forEachRow(row -> histogram.add("", bare(units.delay(row)), count(row, numbers), row.line()));

@@ -86,8 +86,7 @@ final class CumulativeDetector {
                 .anyMatch(line -> !line.startsWith("#")
                         && line.contains(metric)
                         && BOUND_LABEL.matcher(line).find());
-        if (PrometheusTextReader.is(head)
-                && PrometheusTextReader.hasBuckets(file, options.skip().orElse(0), metric)) {
+        if (PrometheusTextReader.is(head) && PrometheusTextReader.hasBuckets(file, options, metric)) {
             throw refusal(options, "its lines have the label le");
         } else if (labelled || HEADER_OF_BOUNDS.matcher(head.get(0)).find()) {
             throw new IllegalArgumentException(

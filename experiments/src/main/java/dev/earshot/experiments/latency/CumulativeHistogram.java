@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,22 +17,19 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CumulativeHistogram {
     private static final Pattern INFINITE = Pattern.compile("(?i)\\+?(inf|infinity|∞)");
-    private static final long UNBOUNDED = Long.MAX_VALUE;
+    private static final double UNBOUNDED = Double.POSITIVE_INFINITY;
 
     private record Bucket(String bound, double count, long line) {}
 
     private final DelayFileOptions options;
-    private final DelayConverter bounds;
-    /** Sees only the bounds that can be drawn, so that the summary has their range. */
-    private final DelayConverter drawn;
+    private final DelayConverter scale;
 
-    private final Map<String, NavigableMap<Long, Bucket>> series = new LinkedHashMap<>();
+    private final Map<String, NavigableMap<Double, Bucket>> series = new LinkedHashMap<>();
     private int size;
 
-    CumulativeHistogram(DelayFileOptions options, Supplier<DelayConverter> scale) {
+    CumulativeHistogram(DelayFileOptions options, DelayConverter scale) {
         this.options = options;
-        this.bounds = scale.get();
-        this.drawn = scale.get();
+        this.scale = scale;
     }
 
     static boolean isInfinite(String bound) {
@@ -47,7 +43,10 @@ final class CumulativeHistogram {
         } else if (++size > WeightedDelays.MAX_ROWS) {
             throw error(line, "a cumulative histogram has at most " + WeightedDelays.MAX_ROWS + " buckets");
         }
-        long nanos = isInfinite(bound) ? UNBOUNDED : bounds.nanos(bound, options.file(), line);
+        // an empty bucket is never drawn, so its bound need not be a possible delay
+        double nanos = isInfinite(bound)
+                ? UNBOUNDED
+                : Math.min(Double.MAX_VALUE, scale.unchecked(bound, options.file(), line));
         Bucket earlier =
                 series.computeIfAbsent(labels, any -> new TreeMap<>()).put(nanos, new Bucket(bound, count, line));
         if (earlier != null) {
@@ -58,8 +57,12 @@ final class CumulativeHistogram {
         }
     }
 
+    boolean hasInfiniteBound() {
+        return series.values().stream().anyMatch(buckets -> buckets.containsKey(UNBOUNDED));
+    }
+
     DelayFile.Reading reading() {
-        NavigableMap<Long, Bucket> buckets = summed();
+        NavigableMap<Double, Bucket> buckets = summed();
         Bucket unbounded = buckets.remove(UNBOUNDED);
         if (buckets.isEmpty() || buckets.lastEntry().getValue().count() == 0) {
             throw new IllegalArgumentException(
@@ -72,7 +75,7 @@ final class CumulativeHistogram {
         for (Bucket bucket : buckets.values()) {
             double upTo = bucket.equals(highest) ? total : bucket.count();
             if (upTo > below) {
-                weighted.add(drawn.nanos(bucket.bound(), options.file(), bucket.line()), upTo - below);
+                weighted.add(scale.nanos(bucket.bound(), options.file(), bucket.line()), upTo - below);
             }
             below = upTo;
         }
@@ -80,8 +83,8 @@ final class CumulativeHistogram {
                 weighted.links(),
                 LabelMatcher.count(buckets.size(), "cumulative bucket")
                         + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")
-                        + ", " + drawn.summary() + "; delays are rounded up to their bounds"
-                        + remarkOnOverflow(1 - highest.count() / total) + drawn.hint());
+                        + ", " + scale.summary() + "; delays are rounded up to their bounds"
+                        + remarkOnOverflow(1 - highest.count() / total) + scale.hint());
     }
 
     private static String remarkOnOverflow(double share) {
@@ -93,9 +96,9 @@ final class CumulativeHistogram {
                         100 * share);
     }
 
-    private NavigableMap<Long, Bucket> summed() {
-        NavigableMap<Long, Bucket> sums = new TreeMap<>();
-        for (NavigableMap<Long, Bucket> buckets : series.values()) {
+    private NavigableMap<Double, Bucket> summed() {
+        NavigableMap<Double, Bucket> sums = new TreeMap<>();
+        for (NavigableMap<Double, Bucket> buckets : series.values()) {
             requireRising(buckets.values());
             if (!sums.isEmpty() && !sums.keySet().equals(buckets.keySet())) {
                 throw error(

@@ -60,15 +60,21 @@ final class DelayConverter {
      * @throws IllegalArgumentException if it is none; the message names the line
      */
     long nanos(String cell, String file, long line) {
+        double nanos = unchecked(cell, file, line);
+        if (!(nanos >= 0 && nanos <= 1e15)) {
+            throw new IllegalArgumentException(
+                    file + ":" + line + ": '" + cell + "' is no delay, from 0 to a million seconds");
+        }
+        long rounded = Math.round(halved ? nanos / 2 : nanos);
+        range.accept(rounded);
+        return rounded;
+    }
+
+    /** The nanoseconds in a cell, of any size and not halved. They are left out of the summary. */
+    double unchecked(String cell, String file, long line) {
         try {
             CellNumberParser.Quantity quantity = numbers.parse(cell);
-            double nanos = quantity.value() * unit(quantity.unit(), cell);
-            if (!(nanos >= 0 && nanos <= 1e15)) {
-                throw new IllegalArgumentException("'" + cell + "' is no delay, from 0 to a million seconds");
-            }
-            long rounded = Math.round(halved ? nanos / 2 : nanos);
-            range.accept(rounded);
-            return rounded;
+            return quantity.value() * unit(quantity.unit(), cell);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ":" + line + ": " + e.getMessage(), e);
         }

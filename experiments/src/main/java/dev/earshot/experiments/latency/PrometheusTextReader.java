@@ -6,10 +6,8 @@ import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.runtime.text.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,42 +17,69 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PrometheusTextReader {
     private static final Pattern COMMENT = Pattern.compile("# (TYPE|HELP) .*");
+    private static final String QUOTED = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
     private static final Pattern BUCKET = Pattern.compile("([\\w:.]+)_bucket\\s*\\{(.*)");
-    private static final Pattern BOUND = Pattern.compile("(?:^|,)\\s*le\\s*=\\s*\"([^\"]{1,80})\"");
+
+    /** A name with other characters stands in quotes among the labels. */
+    private static final Pattern QUOTED_BUCKET = Pattern.compile("\\{((?:\\s*+(?:\\w++|" + QUOTED + ")\\s*+=\\s*+"
+            + QUOTED + "\\s*+,)*+)\\s*+\"([^\"]{1,1000})_bucket\"\\s*+,(.*)");
+
+    private static final Pattern BOUND = Pattern.compile("(?:^|,)\\s*(?:le|\"le\")\\s*=\\s*\"([^\"]{1,80})\"");
 
     /** A quoted value may hold braces. A timestamp or an exemplar may follow the count. */
     private static final Pattern LABELS_AND_COUNT =
-            Pattern.compile("((?:[^\"}]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+)}\\s*([-+.eE0-9]+)(?:\\s.*)?");
+            Pattern.compile("((?:[^\"}]++|" + QUOTED + ")*+)}\\s*([-+.eE0-9]+)(?:\\s.*)?");
 
-    private record Bucket(String metric, String labels, String bound, double count, long line) {}
+    /** A line of a metric whose name ends in _bucket; {@code rest} follows the opening brace. */
+    private record Sample(String metric, String rest, long line) {
+        static Optional<Sample> in(String text, long line) {
+            Matcher plain = BUCKET.matcher(text.strip());
+            Matcher quoted = QUOTED_BUCKET.matcher(text.strip());
+            if (plain.matches()) {
+                return Optional.of(new Sample(plain.group(1), plain.group(2), line));
+            }
+            return quoted.matches()
+                    ? Optional.of(new Sample(quoted.group(2), quoted.group(1) + quoted.group(3), line))
+                    : Optional.empty();
+        }
+
+        /** False of a gauge such as token_bucket. */
+        boolean hasBound() {
+            return BOUND.matcher(rest).find();
+        }
+    }
 
     private PrometheusTextReader() {}
 
     /** Whether a file with these first lines has that format. */
     static boolean is(List<String> head) {
         return head.stream()
-                .map(String::strip)
-                .anyMatch(line ->
-                        COMMENT.matcher(line).matches() || BUCKET.matcher(line).matches());
+                .anyMatch(line -> COMMENT.matcher(line.strip()).matches()
+                        || Sample.in(line, 0).isPresent());
     }
 
     static DelayFile.Reading read(TextFile file, DelayFileOptions options) {
-        List<Bucket> buckets = buckets(file, options.skip().orElse(0));
-        String metric = chosen(buckets.stream().map(Bucket::metric).distinct().toList(), options);
+        List<Sample> samples = samples(file, options);
+        String metric = chosen(
+                samples.stream()
+                        .filter(Sample::hasBound)
+                        .map(Sample::metric)
+                        .distinct()
+                        .toList(),
+                options);
         CumulativeHistogram histogram = new CumulativeHistogram(
                 options,
-                () -> new DelayConverter(
+                new DelayConverter(
                         options,
                         CellNumberParser.of(DecimalMark.POINT),
                         unit(metric),
                         LabelMatcher.words(metric),
                         Direction.ONE_WAY));
-        List<Bucket> ofMetric = buckets.stream()
-                .filter(bucket -> bucket.metric().equals(metric))
-                .toList();
-        ofMetric.forEach(bucket -> histogram.add(bucket.labels(), bucket.bound(), bucket.count(), bucket.line()));
+        samples.stream()
+                .filter(sample -> sample.metric().equals(metric))
+                .forEach(sample -> add(sample, histogram, file));
         DelayFile.Reading reading = histogram.reading();
-        if (ofMetric.stream().map(Bucket::bound).noneMatch(CumulativeHistogram::isInfinite)) {
+        if (!histogram.hasInfiniteBound()) {
             throw new IllegalArgumentException(
                     options.file() + " has no bucket of " + metric
                             + " with le=\"+Inf\", so its longest delays may be missing; save the whole scrape, or add that line");
@@ -69,17 +94,9 @@ final class PrometheusTextReader {
     }
 
     /** Whether the file has a bucket of a metric whose line contains this text. */
-    static boolean hasBuckets(TextFile file, int skip, String text) {
-        try (BufferedReader reader = new BufferedReader(file.reader())) {
-            return reader.lines()
-                    .skip(skip)
-                    .anyMatch(line ->
-                            line.contains(text) && BUCKET.matcher(line.strip()).matches());
-        } catch (IOException e) {
-            throw TextFile.unreadable(file.name(), e);
-        } catch (UncheckedIOException e) {
-            throw TextFile.unreadable(file.name(), Objects.requireNonNull(e.getCause()));
-        }
+    static boolean hasBuckets(TextFile file, DelayFileOptions options, String text) {
+        return samples(file, options).stream()
+                .anyMatch(sample -> sample.hasBound() && (sample.metric() + "_bucket{" + sample.rest()).contains(text));
     }
 
     private static String chosen(List<String> metrics, DelayFileOptions options) {
@@ -95,16 +112,16 @@ final class PrometheusTextReader {
                         + LabelMatcher.list(metrics) + "; choose one with the option 'metric NAME'"));
     }
 
-    private static List<Bucket> buckets(TextFile file, int skip) {
-        List<Bucket> buckets = new ArrayList<>();
+    private static List<Sample> samples(TextFile file, DelayFileOptions options) {
+        List<Sample> samples = new ArrayList<>();
+        int skip = options.skip().orElse(0);
         try (BufferedReader reader = new BufferedReader(file.reader())) {
             long line = 0;
             for (String text = reader.readLine(); text != null; text = reader.readLine()) {
-                Matcher start = BUCKET.matcher(text.strip());
-                if (++line > skip && start.matches()) {
-                    buckets.add(bucket(start.group(1), start.group(2), file.name(), line));
+                if (++line > skip) {
+                    Sample.in(text, line).ifPresent(samples::add);
                 }
-                if (buckets.size() > WeightedDelays.MAX_ROWS) {
+                if (samples.size() > WeightedDelays.MAX_ROWS) {
                     throw new IllegalArgumentException(
                             file.name() + " has more than " + WeightedDelays.MAX_ROWS + " buckets, which is the limit");
                 }
@@ -112,18 +129,18 @@ final class PrometheusTextReader {
         } catch (IOException e) {
             throw TextFile.unreadable(file.name(), e);
         }
-        return buckets;
+        return samples;
     }
 
-    private static Bucket bucket(String metric, String rest, String file, long line) {
-        Matcher parts = LABELS_AND_COUNT.matcher(rest);
+    private static void add(Sample sample, CumulativeHistogram histogram, TextFile file) {
+        Matcher parts = LABELS_AND_COUNT.matcher(sample.rest());
         Matcher label = BOUND.matcher(parts.matches() ? parts.group(1) : "");
         if (!label.find()) {
             throw new IllegalArgumentException(
-                    file + ":" + line
+                    file.name() + ":" + sample.line()
                             + ": a cumulative bucket needs the label le and a count, as in rtt_seconds_bucket{le=\"0.005\"} 70");
         }
         String bound = label.group(1);
-        return new Bucket(metric, label.replaceFirst(""), bound, CellNumberParser.estimate(parts.group(2)), line);
+        histogram.add(label.replaceFirst(""), bound, CellNumberParser.estimate(parts.group(2)), sample.line());
     }
 }

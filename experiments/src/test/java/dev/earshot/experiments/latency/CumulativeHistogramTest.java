@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +168,37 @@ class CumulativeHistogramTest {
         assertThat(reading.summary()).doesNotContain("cumulative");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "token_bucket{queue=\"a\"} 5",
+                "idle_bucket{le=\"1\"} NaN",
+                "{\"idle.time_bucket\",le=\"1\"} +Inf",
+                "idle_bucket{le=\"1"
+            })
+    void other_metrics_of_a_scrape_do_not_matter(String line) {
+        assertDistribution(SavedDelayFile.list(folder, line + "¶" + SCRAPE + line, "cumulative, metric rpc_seconds"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"rpc.time_seconds_bucket\",le=\"#\"}",
+                "{ \"rpc time/seconds_bucket\" , \"net.peer\"=\"a_bucket\", \"le\"=\"#\" }",
+                "{peer=\"a,\\\"b\",le=\"#\",\"größe_seconds_bucket\",}",
+                "rpc_seconds_bucket{\"net.peer\"=\"a\",le=\"#\"}"
+            })
+    void names_may_be_quoted_and_an_empty_bucket_may_have_any_bound(String series) {
+        String scrape = Stream.of("-1 0", "0.002 70", "0.004 99", "0.008 100", "1e+07 100", "1.79e+308 100", "+Inf 100")
+                .map(bucket -> bucket.split(" "))
+                .map(bucket -> series.replace("#", bucket[0]) + " " + bucket[1])
+                .collect(Collectors.joining("¶", "token_bucket{queue=\"a\"} 5¶", ""));
+
+        assertDistribution(SavedDelayFile.list(folder, scrape, "cumulative"));
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, scrape, "s"))
+                .hasMessageContaining("add the option 'cumulative'");
+    }
+
     @Test
     void the_last_word_of_a_metric_is_its_unit() {
         assertDistribution(
@@ -237,6 +270,8 @@ class CumulativeHistogramTest {
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             bucket,rtt_ms¶2,700¶4,990¶8,1000         :: ms, cumulative   :: name its bounds with the option 'column NAME'
             bin,range,count¶1,0-20ms,7¶2,20-40ms,9   :: ms, cumulative   :: name its bounds with the option 'column NAME'
+            le,count¶2,7¶1e7,9                       :: s, cumulative    :: d:3: '1e7' is no delay
+            d_bucket{le="2"} NaN                     :: ms, cumulative   :: d:1: a cumulative bucket needs the label le
             7¶9                                      :: ms, cumulative   :: needs a row for each cumulative bucket
             d_bucket{le="2"} 7¶d_bucket{le="4        :: ms, cumulative   :: d:2: a cumulative bucket needs the label le
             d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
