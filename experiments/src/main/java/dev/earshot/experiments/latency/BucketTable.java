@@ -44,13 +44,21 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
                         .map(column -> new BucketTable(columns, options, bounds, column)));
     }
 
-    /** Also takes the first of two columns for the bounds. That is enough to doubt a file, but not to read it. */
-    static Optional<BucketTable> guess(ColumnLayout columns, DelayFileOptions options) {
-        return of(columns, options)
-                .or(() -> Optional.of(numeric(columns))
-                        .filter(numeric ->
-                                numeric.size() == 2 && options.weights().isEmpty())
-                        .map(both -> new BucketTable(columns, options, both.get(0), both.get(1))));
+    /** Whether a column is named le, or as bins. Beside other delays, bins are mostly intervals of time. */
+    static boolean namesBuckets(ColumnLayout columns, int delays) {
+        return IntStream.range(0, columns.width())
+                .anyMatch(column -> mentionsBounds(columns.name(column))
+                        || (DelayColumnChooser.namesBins(columns.name(column))
+                                && (column == delays || !namesPlainDelays(columns.name(delays)))));
+    }
+
+    /** Whether the table has a column le or a bound +Inf, as those of Prometheus do. */
+    static boolean isOfPrometheus(ColumnLayout columns) {
+        return columns.names().stream().anyMatch(BucketTable::mentionsBounds)
+                || (columns.width() > 1
+                        && columns.body().stream()
+                                .flatMap(row -> row.cells().stream())
+                                .anyMatch(CumulativeHistogram::isInfinite));
     }
 
     private static List<Integer> numeric(ColumnLayout columns) {
@@ -90,7 +98,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
     }
 
     /** True of rtt_ms. False of rtt_count, and of rtt_bucket, which may have bounds or counts. */
-    static boolean namesPlainDelays(String name) {
+    private static boolean namesPlainDelays(String name) {
         return DelayColumnChooser.namesDelays(name) && !mayNameCounts(name) && !hasWord(name, "bucket");
     }
 
@@ -107,7 +115,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
     }
 
     /** True of le, and also of rtt_le and requests_le: the table is cumulative, but this column may have its counts. */
-    static boolean mentionsBounds(String name) {
+    private static boolean mentionsBounds(String name) {
         return BOUND_SUFFIX.matcher(LabelMatcher.words(name)).matches();
     }
 
@@ -123,12 +131,8 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
         return RELATION.matcher(cell).replaceFirst("");
     }
 
-    String bound(TableRow row) {
-        return bare(row.cell(bounds));
-    }
-
     /** Visits the rows of the chosen metric, up to one more than a histogram may have. */
-    void forEachRow(Consumer<TableRow> action) {
+    private void forEachRow(Consumer<TableRow> action) {
         long first = columns.body().get(0).line();
         MetricRowFilter metrics = new MetricRowFilter(columns, bounds, options);
         int[] visited = {0};

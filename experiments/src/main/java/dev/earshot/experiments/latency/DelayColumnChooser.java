@@ -24,8 +24,6 @@ final class DelayColumnChooser {
             + "|(.* )?(timestamp|time stamp|ts|epoch|date|unix|loss|lost|latitude|longitude)( .*)?");
     private static final Pattern WEIGHT =
             Pattern.compile("counts?|freq|frequency|weights?|probability|occurrences|samples|anzahl|haufigkeit");
-    private static final Pattern VAGUE_WEIGHT =
-            Pattern.compile("n|share|percent|percentage|pct|fraction|proportion|prob");
     private static final Pattern BIN = Pattern.compile("le|(bucket|bin|upper)s?( .*)?");
     private static final Pattern CLOCK = Pattern.compile(
             "(time|t|zeit|elapsed|offset|clock|start|sent)( (in )?[mun]?s| secs?| seconds)?|s|secs?|seconds?");
@@ -131,11 +129,7 @@ final class DelayColumnChooser {
 
     /** A column that says how often each delay occurred, as in a histogram. */
     Optional<Integer> weights(int delays) {
-        return only(
-                columns.numeric(),
-                column -> column != delays
-                        && (isWeight(column) || isShareOfBins(column, delays))
-                        && !columns.isIndex(column));
+        return only(columns.numeric(), column -> column != delays && isWeight(column) && !columns.isIndex(column));
     }
 
     /**
@@ -172,21 +166,6 @@ final class DelayColumnChooser {
                 && !hasUnitsInCells(column)
                 && (LabelMatcher.words(columns.name(column)).contains("histogram")
                         || (columns.values(0)[0] > 1 && !hasFractions(column)));
-    }
-
-    /** Shares or counts of any name, beside delays that are in order as the bins of a histogram are. */
-    private boolean isShareOfBins(int column, int delays) {
-        String name = LabelMatcher.words(columns.name(column));
-        boolean counts = (column > delays || (name.isEmpty() && !rises(column)))
-                && isMeasurement(column)
-                && !hasFractions(column)
-                && !hasUnit(column)
-                && !namesClock(column)
-                && (!isBookkeeping(column) || name.isEmpty() || name.endsWith("count"))
-                && Arrays.stream(columns.values(column)).anyMatch(value -> value >= 10);
-        return columns.body().size() > 2
-                && rises(delays)
-                && (counts || (VAGUE_WEIGHT.matcher(name).matches() && !rises(column)));
     }
 
     private boolean isWeight(int column) {

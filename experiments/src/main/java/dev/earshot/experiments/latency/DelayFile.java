@@ -40,7 +40,11 @@ public final class DelayFile {
      *
      * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
      */
-    public record Reading(Links links, String summary) {}
+    public record Reading(Links links, String summary) {
+        Reading with(String remark) {
+            return new Reading(links, summary + remark);
+        }
+    }
 
     private final DelayFileOptions options;
     private final TextFile file;

@@ -210,16 +210,16 @@ final class DelayFileOptions {
     }
 
     Optional<String> weights() {
-        return unquoted(Name.WEIGHTS);
+        return unquoted(Name.WEIGHTS).filter(name -> !name.equals("none"));
+    }
+
+    /** Whether an option says that each row is one measurement. */
+    boolean saysRowsAreSamples() {
+        return values.containsKey(Name.WEIGHTS) && weights().isEmpty();
     }
 
     boolean isCumulative() {
         return get(Name.CUMULATIVE).equals(Optional.of("cumulative"));
-    }
-
-    /** Whether a file that looks cumulative is refused: no option says what it is, and no run has used it. */
-    boolean doubtsCumulative() {
-        return !stored && !saysWhetherCumulative();
     }
 
     boolean saysWhetherCumulative() {

@@ -9,7 +9,6 @@ import dev.earshot.runtime.text.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -42,18 +41,28 @@ final class DelayListReader {
     static DelayFile.Reading read(TextFile file, List<String> head, DelayFileOptions options) {
         if (options.isCumulative()) {
             return cumulative(file, head, options);
-        } else if (options.doubtsCumulative()) {
-            CumulativeDetector.checkText(file, head, options);
+        } else if (!options.stored && !options.saysWhetherCumulative()) {
+            PrometheusTextReader.requireNoBuckets(file, head, options);
         }
         Optional<DelayFile.Reading> spectrum = PercentileTableReader.ofHdrHistogram(file, head, options);
         if (spectrum.isPresent()) {
             return ofPercentiles(spectrum.get(), options);
         }
         ColumnLayout columns = new ColumnLayout(options.table(file, head), options);
-        Supplier<DelayFile.Reading> ordinary = () -> PercentileTableReader.of(columns, options)
-                .map(reading -> ofPercentiles(reading, options))
-                .orElseGet(() -> read(columns, options));
-        return options.doubtsCumulative() ? CumulativeDetector.checkTable(columns, options, ordinary) : ordinary.get();
+        try {
+            return PercentileTableReader.of(columns, options)
+                    .map(reading -> ofPercentiles(reading, options))
+                    .orElseGet(() -> read(columns, options));
+        } catch (IllegalArgumentException e) {
+            if (options.saysWhetherCumulative() || !BucketTable.isOfPrometheus(columns)) {
+                throw e;
+            }
+            throw new IllegalArgumentException(
+                    options.file()
+                            + " looks like a cumulative histogram; if it is one, add the option 'cumulative'; otherwise, "
+                            + e.getMessage(),
+                    e);
+        }
     }
 
     private static DelayFile.Reading cumulative(TextFile file, List<String> head, DelayFileOptions options) {
@@ -95,7 +104,7 @@ final class DelayListReader {
                 .orElseGet(() -> choice.among(columns.numeric().stream()
                         .filter(other -> !weights.equals(Optional.of(other)))
                         .toList()));
-        if (weights.isEmpty() && options.column().isEmpty()) {
+        if (weights.isEmpty() && options.column().isEmpty() && !options.saysRowsAreSamples()) {
             if (IntStream.range(0, Math.max(2, column))
                     .anyMatch(other -> PercentileTableReader.mayLabel(columns, other))) {
                 throw new IllegalArgumentException(options.file()
@@ -121,20 +130,31 @@ final class DelayListReader {
         DelaySamples samples =
                 new DelaySamples(table.file().name(), table.file().lines());
         SummaryRowDetector footer = new SummaryRowDetector(columns, column);
+        SortOrder order = new SortOrder();
         forEachDelay(row -> {
             long nanos = nanos(row);
             samples.add(nanos);
+            order.add((double) nanos);
             zeros += nanos == 0 ? 1 : 0;
             footer.add(row, nanos);
         });
         if (!isColumnGiven) {
             footer.requireNone();
         }
-        return new DelayFile.Reading(samples.links(options), summary(samples.count(), ""));
+        return new DelayFile.Reading(samples.links(options), summary(samples.count(), "") + warning(order));
+    }
+
+    private String warning(SortOrder order) {
+        String warning = options.saysRowsAreSamples()
+                ? ""
+                : HistogramWarnings.ofSamples(columns, column, order, IntStream.range(0, columns.width()));
+        return warning.isEmpty()
+                ? ""
+                : warning
+                        + ", so add the option 'weights NAME' or 'cumulative' for a histogram, or else 'weights none'";
     }
 
     private DelayFile.Reading weighted(int weights) {
-        String remark = CumulativeDetector.checkWeights(new BucketTable(columns, options, column, weights));
         CellNumberParser numbers = columns.numbers(weights);
         WeightedDelays weighted = new WeightedDelays(options);
         forEachDelay(row -> {
@@ -145,8 +165,10 @@ final class DelayListReader {
                 throw new IllegalArgumentException(table.where(row) + ": " + e.getMessage(), e);
             }
         });
+        String warning =
+                options.saysWhetherCumulative() ? "" : HistogramWarnings.ofWeights(columns.name(weights), weighted);
         return new DelayFile.Reading(
-                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)) + remark);
+                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)) + warning);
     }
 
     private long nanos(TableRow row) {

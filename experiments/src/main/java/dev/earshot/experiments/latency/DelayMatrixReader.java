@@ -83,7 +83,8 @@ final class DelayMatrixReader {
                                 .toList()),
                 LabelMatcher.words(layout.heading()),
                 layout.unit(),
-                isTriangle(cells, places.size()));
+                isTriangle(cells, places.size()),
+                "");
     }
 
     /** By name if rows and columns share names, else by position; -1 for a row that has no column. */

@@ -45,7 +45,8 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                                 sigma);
             }
         }
-        return new DelayFile.Reading(Links.matrix(delays), summary(chosen.subList(0, n), scale) + remarks(samples));
+        return new DelayFile.Reading(
+                Links.matrix(delays), summary(chosen.subList(0, n), scale) + remarks(samples) + matrix.warning());
     }
 
     private String remarks(Map<List<Integer>, long[]> samples) {

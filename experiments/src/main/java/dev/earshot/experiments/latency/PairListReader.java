@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Reads a matrix that has one or more rows for each pair of places: from, to and the delay. */
@@ -106,7 +107,20 @@ final class PairListReader {
                 columns.numbers(delays),
                 LabelMatcher.words(columns.name(delays)),
                 DelayUnit.inColumnName(columns.name(delays)).or(() -> DelayUnit.inTitle(columns.title())),
-                oneDirection);
+                oneDirection,
+                warning(columns, delays, from, to));
+    }
+
+    private String warning(ColumnLayout columns, int delays, int from, int to) {
+        SortOrder order = new SortOrder();
+        DoubleStream.of(columns.values(delays)).forEach(order::add);
+        return cells.values().stream().anyMatch(cell -> cell.previous() != null)
+                ? HistogramWarnings.ofSamples(
+                        columns,
+                        delays,
+                        order,
+                        IntStream.range(0, columns.width()).filter(other -> other != from && other != to))
+                : "";
     }
 
     /** Places that are numbered, as 0, 1, … or p0, p1, …, are in the order of their numbers. */

@@ -110,7 +110,7 @@ final class PercentileTableReader {
 
     /** The reading of a table whose rows or columns are percentiles; empty if it is another table. */
     static Optional<DelayFile.Reading> of(ColumnLayout columns, DelayFileOptions options) {
-        if (options.weights().isPresent()) {
+        if (options.weights().isPresent() || options.saysRowsAreSamples()) {
             return Optional.empty();
         }
         return ranks(columns).map(column -> ofRows(columns, column, options)).or(() -> ofColumns(columns, options));
@@ -129,7 +129,7 @@ final class PercentileTableReader {
     }
 
     /** The first column that holds percentiles. */
-    static Optional<Integer> ranks(ColumnLayout columns) {
+    private static Optional<Integer> ranks(ColumnLayout columns) {
         return IntStream.range(0, columns.width())
                 .filter(column -> columns.width() > 1 && holdsRanks(columns, column))
                 .boxed()
@@ -196,7 +196,11 @@ final class PercentileTableReader {
                     + " write all of them as fractions from 0 to 1");
         }
         boolean percent = labels || points.stream().anyMatch(point -> point.rank() > 1);
-        return reading(points, percent, DelayListReader.scale(columns, delays, options), options);
+        DelayFile.Reading reading = reading(points, percent, DelayListReader.scale(columns, delays, options), options);
+        double last = points.stream().mapToDouble(Point::rank).max().orElseThrow();
+        return percent && !labels && !options.saysWhetherCumulative()
+                ? reading.with(HistogramWarnings.ofPercentages(columns.name(ranks), last))
+                : reading;
     }
 
     /** One row under a header such as {@code min,p50,p99,max}. */
@@ -266,8 +270,9 @@ final class PercentileTableReader {
         for (Point point : sorted) {
             long nanos = scale.nanos(point.delay(), options.file(), point.line());
             if (point.rank() < 0 || point.rank() > whole) {
-                throw new IllegalArgumentException(options.file() + ":" + point.line() + ": " + point.rank()
-                        + " is not a percentile, from 0 to " + (int) whole);
+                throw new IllegalArgumentException(
+                        options.file() + ":" + point.line() + ": " + point.rank() + " is not a percentile, from 0 to "
+                                + (int) whole + "; if it is a count, add the option 'cumulative'");
             } else if (nanos < before) {
                 throw new IllegalArgumentException(options.file() + ":" + point.line() + ": the delay " + point.delay()
                         + " is below that of a lower percentile; a file has one table, with percentiles either all"

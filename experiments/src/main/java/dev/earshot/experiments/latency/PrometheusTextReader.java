@@ -26,6 +26,12 @@ final class PrometheusTextReader {
 
     private static final Pattern BOUND = Pattern.compile("(?:^|,)\\s*(?:le|\"le\")\\s*=\\s*\"([^\"]{1,80})\"");
 
+    /** The label le as CSV, JSON and line protocols write it. */
+    private static final Pattern EXPORTED_BOUND = Pattern.compile("\\ble(=|\"+: ?)[\\\\\"]*[0-9+]");
+
+    private static final Pattern HEADER_OF_BOUNDS =
+            Pattern.compile("[0-9]\\p{L}{0,2}\"?[,;\t]\"?(\\+Inf|le_inf)\\b", Pattern.CASE_INSENSITIVE);
+
     /** A quoted value may hold braces. A timestamp or an exemplar may follow the count. */
     private static final Pattern LABELS_AND_COUNT =
             Pattern.compile("((?:[^\"}]++|" + QUOTED + ")*+)}\\s*([-+.eE0-9]+)(?:\\s.*)?");
@@ -93,10 +99,24 @@ final class PrometheusTextReader {
                 .or(() -> DelayUnit.inColumnName(metric));
     }
 
-    /** Whether the file has a bucket of a metric whose line contains this text. */
-    static boolean hasBuckets(TextFile file, DelayFileOptions options, String text) {
-        return samples(file, options).stream()
-                .anyMatch(sample -> sample.hasBound() && (sample.metric() + "_bucket{" + sample.rest()).contains(text));
+    /** Refuses a scrape, and buckets of Prometheus in another layout than a row for each. */
+    static void requireNoBuckets(TextFile file, List<String> head, DelayFileOptions options) {
+        String metric = options.metric().filter(name -> !name.equals("all")).orElse("");
+        if (is(head)
+                && samples(file, options).stream()
+                        .anyMatch(sample ->
+                                sample.hasBound() && (sample.metric() + "_bucket{" + sample.rest()).contains(metric))) {
+            throw new IllegalArgumentException(options.file()
+                    + " has a cumulative histogram, since its lines have the label le; add the option 'cumulative', or 'not cumulative' and 'column NAME' to read it as a table");
+        } else if (HEADER_OF_BOUNDS.matcher(head.get(0)).find()
+                || head.stream()
+                        .anyMatch(line -> !line.startsWith("#")
+                                && line.contains(metric)
+                                && EXPORTED_BOUND.matcher(line).find())) {
+            throw new IllegalArgumentException(
+                    options.file() + " looks like a cumulative histogram in a layout that cannot be read; write a row"
+                            + " for each bucket under the header le,count and add the option 'cumulative', or else add 'not cumulative'");
+        }
     }
 
     private static String chosen(List<String> metrics, DelayFileOptions options) {

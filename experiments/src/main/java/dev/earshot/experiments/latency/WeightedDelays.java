@@ -2,11 +2,17 @@ package dev.earshot.experiments.latency;
 
 import dev.earshot.runtime.faults.Links;
 import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Delays that are drawn in proportion to their weights. */
 final class WeightedDelays {
     /** The most rows of a histogram or a table of percentiles. */
     static final int MAX_ROWS = 1_000_000;
+
+    /** Rounded rates, and a scrape during which counters move, let cumulative counts fall by up to this share. */
+    private static final double DIP = 0.02;
 
     private final String file;
     private long[] nanos = new long[16];
@@ -38,6 +44,28 @@ final class WeightedDelays {
 
     int count() {
         return count;
+    }
+
+    /** Whether the weights never fall as the delays rise: in the whole table, or in each of its series. */
+    boolean areWeightsSorted() {
+        NavigableMap<Long, Double> byDelay = new TreeMap<>();
+        IntStream.range(0, count).forEach(row -> byDelay.merge(nanos[row], weight(row), Double::sum));
+        double highest = 0;
+        double fall = 0;
+        for (double weight : byDelay.values()) {
+            highest = Math.max(highest, weight);
+            fall = Math.max(fall, highest - weight);
+        }
+        int[] continued = IntStream.range(1, count)
+                .filter(row -> nanos[row] > nanos[row - 1])
+                .toArray();
+        return (byDelay.size() > 1 && fall <= DIP * highest)
+                || (2 * continued.length > count
+                        && IntStream.of(continued).allMatch(row -> weight(row) >= weight(row - 1) - 1e-9 * total));
+    }
+
+    private double weight(int row) {
+        return cumulative[row] - (row == 0 ? 0 : cumulative[row - 1]);
     }
 
     Links links() {

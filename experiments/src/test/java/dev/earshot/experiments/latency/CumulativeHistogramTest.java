@@ -69,10 +69,23 @@ class CumulativeHistogramTest {
             Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count
             d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100¶d_bucket{le="+Inf"} 100 :: ms, column 2
             """)
-    void cumulative_counts_are_refused_by_that_name_and_read_with_the_option(String text, String options) {
-        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, options))
-                .hasMessageContaining("add the option 'cumulative'");
+    void cumulative_counts_are_never_misread_silently_and_are_read_with_the_option(String text, String options) {
+        // the advice to take a column for weights leads to the warning of sorted weights
+        String advised =
+                doubt(text, options).replaceFirst(".* may be a histogram; add the option '(weights \\w+)'.*|.*", "$1");
+
+        assertThat(doubt(text, advised.isEmpty() ? options : options + ", " + advised))
+                .contains("'cumulative'");
         assertDistribution(SavedDelayFile.list(folder, text, options + ", cumulative"));
+    }
+
+    /** The error, or else the warning. */
+    private String doubt(String text, String options) {
+        try {
+            return SavedDelayFile.list(folder, text, options).summary().replaceFirst(".*?(; warning: |$)", "");
+        } catch (IllegalArgumentException e) {
+            return e.getMessage();
+        }
     }
 
     @ParameterizedTest
@@ -114,10 +127,6 @@ class CumulativeHistogramTest {
     void empty_buckets_are_never_drawn() {
         String options = "s, column le, weights count";
 
-        assertThatThrownBy(() -> SavedDelayFile.list(folder, BUCKETS, options))
-                .hasMessage(
-                        "d looks like a cumulative histogram, since column count never falls as the delays rise; add the"
-                                + " option 'cumulative' if each count includes those of shorter delays, or else 'not cumulative'");
         assertThat(SavedDelayFile.list(folder, BUCKETS, options + ", cumulative")
                         .summary())
                 .isEqualTo("6 cumulative buckets, one way, 2 to 8 ms; delays are rounded up to their bounds");
@@ -158,14 +167,20 @@ class CumulativeHistogramTest {
             rtt,p¶1,0.1¶4,0.2¶5,0.35¶7,0.35      :: ms, weights p
             bucket,n¶1,5¶4,5¶5,5¶7,5             :: ms, weights n
             rtt,n¶4,500¶5,500¶7,500              :: ms, weights n
+            delay_ms,count¶4,200¶5,400¶7,400     :: ms, weights count
+            le,count¶4,200¶5,400¶7,400           :: ms, weights count
             bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms
             bucket,latency_total¶1,4¶2,5¶3,7     :: ms
             """)
-    void files_that_only_resemble_one_are_read_without_a_remark(String text, String options) {
+    void files_that_only_resemble_one_are_read_as_the_options_say(String text, String options) {
         DelayFile.Reading reading = SavedDelayFile.list(folder, text, options);
+        DelayFile.Reading confirmed = SavedDelayFile.list(
+                folder, text, options + (options.contains("weights") ? ", not cumulative" : ", weights none"));
 
-        assertThat(SavedDelayFile.shares(reading)).containsKeys(4.0, 5.0, 7.0);
-        assertThat(reading.summary()).doesNotContain("cumulative");
+        assertThat(SavedDelayFile.shares(reading))
+                .containsKeys(4.0, 5.0, 7.0)
+                .isEqualTo(SavedDelayFile.shares(confirmed));
+        assertThat(reading.summary()).startsWith(confirmed.summary() + "; warning: ");
     }
 
     @ParameterizedTest
@@ -217,9 +232,10 @@ class CumulativeHistogramTest {
     @CsvSource(
             delimiterString = " :: ",
             value = {"le :: ms, weights n", "le :: ms, column le", "bucket :: ms, weights n"})
-    void counts_are_refused_even_if_the_first_bucket_has_nearly_all(String bound, String options) {
-        assertThatThrownBy(() -> SavedDelayFile.list(folder, bound + ",n¶2,990¶4,1000¶4096,1000", options))
-                .hasMessageContaining("add the option 'cumulative'");
+    void counts_get_a_warning_even_if_the_first_bucket_has_nearly_all(String bound, String options) {
+        assertThat(SavedDelayFile.list(folder, bound + ",n¶2,990¶4,1000¶4096,1000", options)
+                        .summary())
+                .contains("; warning: ", "'cumulative'");
     }
 
     @Test
@@ -228,17 +244,28 @@ class CumulativeHistogramTest {
                 SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, column bucket, weights count");
 
         assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
-        assertThat(reading.summary()).endsWith("if each includes those before it, add the option 'cumulative'");
+        assertThat(reading.summary())
+                .endsWith(
+                        "; warning: the weights are sorted, so add the option 'cumulative' if each includes those of shorter delays, or else 'not cumulative'");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1,1¶2,5¶3,20¶4,21", "1,1¶2,2¶3,3¶4,3", "1,0¶2,700¶3,990¶4,1000"})
+    @ValueSource(
+            strings = {
+                "1,1¶2,5¶3,20¶4,21",
+                "1,1¶2,2¶3,3¶4,3",
+                "2,700¶4,1010¶8,1000",
+                "2,70¶4,90¶8,90¶3,1¶5,3¶9,3",
+                "2,5000¶4,5000¶8,5000",
+                "8,1000¶2,700¶4,990",
+                "1,0¶2,700¶3,990¶4,1000"
+            })
     void weights_that_level_off_may_be_plain_and_are_read_with_a_remark(String rows) {
         String options = "ms, column bucket, weights count";
         DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶" + rows, options);
 
         assertThat(SavedDelayFile.shares(reading)).isEqualTo(SavedDelayFile.shares(stored(options)));
-        assertThat(reading.summary()).endsWith("add the option 'cumulative'");
+        assertThat(reading.summary()).contains("; warning: the weights are sorted");
     }
 
     @Test
@@ -264,9 +291,6 @@ class CumulativeHistogramTest {
             le,count¶2,70¶4,29                       :: ms, cumulative   :: d:3: the count is below that of a lower bound
             le,count¶2,7¶4,9¶2,8¶4,12                :: ms, cumulative   :: d:4: the bound 2 is in line 2 too
             le,count¶2,0¶4,0¶+Inf,9                  :: ms, cumulative   :: no cumulative bucket with a finite bound
-            le,n¶2,700¶4,1010¶8,1000                 :: ms, weights n    :: looks like a cumulative histogram
-            le,n¶2,70¶4,90¶8,90¶3,1¶5,3¶9,3          :: ms, weights n    :: looks like a cumulative histogram
-            bucket,n¶2,5000¶4,5000¶8,5000            :: ms, weights n    :: looks like a cumulative histogram
             le,count¶2,-1¶4,9                        :: ms, cumulative   :: d:2: a cumulative count is a number from 0
             bucket,rtt_ms¶2,700¶4,990¶8,1000         :: ms, cumulative   :: name its bounds with the option 'column NAME'
             bin,range,count¶1,0-20ms,7¶2,20-40ms,9   :: ms, cumulative   :: name its bounds with the option 'column NAME'
@@ -277,7 +301,6 @@ class CumulativeHistogramTest {
             d_bucket{le="2"} 7¶d_bucket{a="b",le="4"} 9 :: ms, cumulative :: d:2: this series has other bounds
             d_bucket{le="2"} 7¶d_count 10            :: ms, cumulative   :: has no bucket of d with le="+Inf"
             d_seconds_bucket{le="2"} 7               :: ms, cumulative   :: says s, but the unit given is ms
-            rtt,ccdf¶2,0.3¶4,0.01¶8,0                :: ms, weights ccdf :: complementary cumulative
             Time,2,4,+Inf¶17,70,99,100               :: ms, column 2     :: cumulative histogram in a layout
             {"metric":{"le":"2"},"value":[17,"70"]}  :: ms               :: cumulative histogram in a layout
             """)

@@ -106,7 +106,6 @@ class DelayListReaderTest {
             1.5,2.5,3.5,4.5                  :: ms :: 'column NAME'
             0,1.5,2.5¶1.5,0,3.5¶2.5,3.5,0    :: ms :: 'column NAME'
             rtt,count¶1,500¶9,20             :: ms :: add the option 'weights count'
-            rtt,share¶1,0.5¶2,0.4¶9,0.1      :: ms :: add the option 'weights share'
             Latenz;Anzahl¶1;500¶9;20         :: ms :: add the option 'weights Anzahl'
             1;12¶2;13¶4;11¶5;14              :: ms :: 'column NAME' with one of 1, 2
             0.0,12.5¶0.5,13¶1.1,11¶1.4,12    :: ms :: 'column NAME' with one of 1, 2
@@ -184,8 +183,9 @@ class DelayListReaderTest {
 
     @Test
     void the_summary_says_what_was_read_and_what_was_left_out() {
-        assertThat(SavedDelayFile.list(folder, "seq,rtt_ms¶1,0.4¶2,¶3,161", "").summary())
-                .isEqualTo("2 delays in column rtt_ms, one way, 0.4 to 161 ms; 1 row without a value left out; if these"
+        assertThat(SavedDelayFile.list(folder, "seq,rtt_ms¶1,0.4¶2,¶3,161¶4,7", "")
+                        .summary())
+                .isEqualTo("3 delays in column rtt_ms, one way, 0.4 to 161 ms; 1 row without a value left out; if these"
                         + " are round trips, add the option 'round trip'");
         assertThat(SavedDelayFile.list(folder, "3", "ms, round trip").summary())
                 .isEqualTo("1 delay, round trips halved to one way, 1.5 ms");

@@ -36,7 +36,6 @@ class GuessesTest {
             latency,requests¶0-5,70¶5-10,25                   :: 'column NAME'
             le,value¶1,70¶2,95¶5,99                           :: 'column NAME'
             le,value¶1,70¶2,95¶3,99                           :: 'column NAME'
-            latency_ms,requests¶1,70¶2,25¶5,4                 :: 'weights requests'
             0.5,70¶1.5,25¶4.5,5                               :: 'column NAME'
             500, 71, 1, 512¶1003, 75, 1, 512¶500, 69, 1, 512  :: 'column NAME'
             0.5,71¶1.0,75¶1.5,69¶0.5,70¶1.0,72                :: 'column NAME'
@@ -56,7 +55,6 @@ class GuessesTest {
             `# Histogram¶3 0.05¶4 0.60¶5 0.25¶6 0.10`         :: 'column 1, weights 2'
             Test results¶10 70¶20 95¶30 25¶40 12              :: 'column 1, weights 2'
             level,hits¶1,70¶2,95¶3,25¶4,12                    :: 'column 1, weights 2'
-            1ms,70¶2ms,25¶4ms,5                               :: 'weights 2'
             requests 900¶errors 3¶latency 7                   :: 'column NAME'
             1: gw 1ms¶2: core 9ms¶3: far 70ms                 :: 'column NAME'
             0.000¶1.001¶2.001¶3.003                           :: 'column NAME'
@@ -139,6 +137,43 @@ class GuessesTest {
     void a_square_list_of_links_is_not_taken_for_a_matrix(String text) {
         assertThatThrownBy(() -> SavedDelayFile.matrix(folder, text, "ms", 3))
                 .hasMessageContaining("may have a row for each link");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", textBlock = """
+            latency_ms,density¶2,0.7¶4,0.29¶1000,0.01      :: ms :: the delays are sorted beside the unused column density
+            latency_ms,requests¶1,70¶2,25¶5,4              :: ms :: the delays are sorted beside the unused column requests
+            rtt,share¶1,0.5¶2,0.4¶9,0.1                    :: ms :: the delays are sorted beside the unused column share
+            Anteil;Latenz¶1%;9¶9%;4¶2%;2                   :: ms :: the delays are sorted beside the unused column Anteil
+            1ms,70¶2ms,25¶4ms,5                            :: ms :: the delays are sorted beside the unused column 2
+            rtt,a,b¶1,5,3¶2,4,1                            :: ms, column rtt :: beside the unused columns a, b
+            job,le,rtt_bucket¶a,2,7¶a,4,9¶b,2,3¶b,4,5      :: ms :: the header names buckets beside the unused column le
+            bucket_ms,value¶16,100¶2,70¶4,99               :: ms :: the header names buckets beside the unused column value
+            rtt,ccdf¶2,0.3¶4,0.01¶8,0                      :: ms, weights ccdf :: a complementary CDF has no weights
+            """)
+    void a_table_that_may_be_a_histogram_gets_a_warning(String text, String options, String warning) {
+        assertThat(SavedDelayFile.list(folder, text, options).summary()).contains("; warning: ", warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", textBlock = """
+            rtt¶1¶2¶9                               :: ms
+            host,rtt¶a,1¶b,2¶c,9                    :: ms
+            seq,rtt¶1,5¶2,5¶3,5                     :: ms
+            bucket,rtt_ms¶1,4¶2,7¶3,5               :: ms
+            rtt,density¶2,0.7¶4,0.29¶1000,0.01      :: ms, weights density
+            rtt,n¶1,5¶2,70¶3,20¶4,21                :: ms, weights n
+            rtt,count¶1,500¶9,20                    :: ms, weights none
+            """)
+    void other_tables_get_none(String text, String options) {
+        assertThat(SavedDelayFile.list(folder, text, options).summary()).doesNotContain("warning");
+    }
+
+    @Test
+    void sorted_samples_of_a_link_get_a_warning_too() {
+        assertThat(SavedDelayFile.matrix(folder, "from,to,ms,share¶a,b,2,0.7¶a,b,4,0.2¶a,b,9,0.1", "", 2)
+                        .summary())
+                .endsWith("; warning: all rows count alike, but the delays are sorted beside the unused column share");
     }
 
     @Test
