@@ -20,7 +20,7 @@ class LatencyDataTest {
 
         Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "matrix(m.csv, ms)");
 
-        assertThat(ran.err()).isEqualTo("read m.csv: 3 × 3, one way, 2.5 ms\n");
+        assertThat(ran.err()).isEqualTo("read m.csv: 3 × 3, one way, 2.5 ms; options: ms, one way\n");
         assertThat(ran.out()).contains("after 2 rounds, at 5.000 ms");
     }
 
@@ -35,7 +35,8 @@ class LatencyDataTest {
 
         Ran ran = Ran.in(folder, "experiment", "x.yaml", "--set", "loss=0,001");
 
-        assertThat(ran.err()).isEqualTo("read d.txt: 2 pings of h, round trips halved to one way, 2 to 4 ms\n");
+        assertThat(ran.err())
+                .isEqualTo("read d.txt: 2 pings of h, round trips halved to one way, 2 to 4 ms; options: round trip\n");
         assertThat(ran.out()).contains("RESULT runs=2 settings=2 ");
     }
 

@@ -56,10 +56,11 @@ final class DelayFiles {
 
     /** The name of the file, and what was read from it for a group of n. */
     synchronized String summary(String text, int n) {
-        return contents(text).name() + ": " + reading(text, n).summary()
+        DelayFile.Reading reading = reading(text, n);
+        return contents(text).name() + ": " + reading.summary()
                 + (rules == DelayFileRules.RELEASE_0_5
                         ? "; read as before 0.6.0, so check that a new study reads the same"
-                        : "");
+                        : "; options: " + reading.options());
     }
 
     private Contents contents(String text) {

@@ -43,7 +43,7 @@ class TypedValuesTest {
         Path file = Files.writeString(folder.resolve("10% at 5 ms, May.csv"), "7\n");
 
         assertThat(first("delay: measured(\"" + file + "\", ms)").filesRead())
-                .containsExactly(file + ": 1 delay, one way, 7 ms");
+                .containsExactly(file + ": 1 delay, one way, 7 ms; options: ms, one way");
     }
 
     @ParameterizedTest

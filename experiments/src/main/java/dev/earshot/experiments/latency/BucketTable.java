@@ -151,6 +151,7 @@ record BucketTable(ColumnLayout columns, DelayFileOptions options, int bounds, i
     DelayFile.Reading readCumulative() {
         CumulativeHistogram histogram =
                 new CumulativeHistogram(options, DelayListReader.scale(columns, bounds, options));
+        options.noteWeights(columns, counts);
         MetricRowFilter units = new MetricRowFilter(columns, bounds, options);
         CellNumberParser numbers = columns.numbers(counts);
         forEachRow(row -> histogram.add("", bare(units.delay(row)), count(row, numbers), row.line()));

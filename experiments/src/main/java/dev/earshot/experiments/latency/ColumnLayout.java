@@ -306,6 +306,16 @@ final class ColumnLayout {
                 : Integer.toString(column + 1);
     }
 
+    /** How an option names the column: by its name if that is unique and needs no quotes, or else by its number. */
+    String option(int column) {
+        String name = name(column);
+        return name.matches("\\p{L}[\\p{L}\\p{N}_. ]{0,39}")
+                        && CellNumberParser.isText(name)
+                        && names.indexOf(name) == names.lastIndexOf(name)
+                ? name
+                : Integer.toString(column + 1);
+    }
+
     /** The cells of a column in the first rows. */
     List<String> cells(int column) {
         return body.stream().map(row -> row.cell(column)).toList();

@@ -79,7 +79,7 @@ final class CumulativeHistogram {
             }
             below = upTo;
         }
-        return new DelayFile.Reading(
+        return options.reading(
                 weighted.links(),
                 LabelMatcher.count(buckets.size(), "cumulative bucket")
                         + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")

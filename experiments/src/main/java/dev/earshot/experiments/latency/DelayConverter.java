@@ -52,6 +52,8 @@ final class DelayConverter {
                 ? given.nanos()
                 : stated.map(symbol -> (double) QuantityNormaliser.nanos(symbol))
                         .orElse(Double.NaN);
+        stated.ifPresent(options::noteUnit);
+        options.noteDirection(options.direction().orElse(usual));
     }
 
     /**

@@ -39,17 +39,20 @@ public final class DelayFile {
      * The delays of a group.
      *
      * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
+     * @param options that give these delays, with what was inferred, as in {@code ms, one way, column rtt}
      */
-    public record Reading(Links links, String summary) {
+    public record Reading(Links links, String summary, String options) {
         Reading with(String remark) {
-            return new Reading(links, summary + remark);
+            return new Reading(links, summary + remark, options);
         }
     }
 
     private final DelayFileOptions options;
+    private final Path path;
     private final TextFile file;
 
-    private DelayFile(DelayFileOptions options, TextFile file) {
+    private DelayFile(DelayFileOptions options, Path path, TextFile file) {
+        this.path = path;
         this.options = options;
         this.file = file;
     }
@@ -74,12 +77,17 @@ public final class DelayFile {
             throw new IllegalArgumentException(
                     "'" + options.file() + "' cannot be read as a text file; there is no file " + path.normalize());
         }
-        return new DelayFile(options, TextFile.open(path, options.file(), options.isMatrix() ? MATRIX : LIST));
+        return new DelayFile(options, path, TextFile.open(path, options.file(), options.isMatrix() ? MATRIX : LIST));
     }
 
     /** The file as the user named it. */
     public String name() {
         return file.name();
+    }
+
+    /** Where the file was found. */
+    public Path path() {
+        return path;
     }
 
     /** The number of lines. */

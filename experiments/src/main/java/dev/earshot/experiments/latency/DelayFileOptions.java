@@ -4,6 +4,7 @@ import dev.earshot.experiments.table.CellSeparator;
 import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.experiments.table.SeparatorSniffer;
 import dev.earshot.experiments.table.TableReader;
+import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.text.TextFile;
@@ -65,12 +66,20 @@ final class DelayFileOptions {
         String word() {
             return example.split(" ", 2)[0];
         }
+
+        /** Whether its word stands before its value. */
+        boolean isLabelled() {
+            return this != BARE_UNIT && this != DIRECTION && this != CUMULATIVE;
+        }
     }
 
     private final boolean matrix;
     private final boolean trace;
     private final String file;
     private final Map<Name, String> values = new EnumMap<>(Name.class);
+
+    /** What the readers took from the file in place of an option. It is printed, and has no effect. */
+    private final Map<Name, String> inferred = new EnumMap<>(Name.class);
 
     /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
     final boolean former;
@@ -117,7 +126,7 @@ final class DelayFileOptions {
     private boolean add(String value, boolean inPlaces) {
         Matcher labelled = LABELLED.matcher(value);
         Optional<Name> label = names().stream()
-                .filter(name -> name != Name.BARE_UNIT && name != Name.DIRECTION && name != Name.CUMULATIVE)
+                .filter(Name::isLabelled)
                 .filter(name -> labelled.matches() && name.word().equals(labelled.group(1)))
                 .findFirst();
         if (DIRECTION.matcher(value).matches()) {
@@ -164,6 +173,43 @@ final class DelayFileOptions {
 
     private Optional<String> unquoted(Name name) {
         return get(name).map(value -> value.replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+
+    void noteUnit(String symbol) {
+        if (unit().isEmpty()) {
+            inferred.put(Name.BARE_UNIT, symbol);
+        }
+    }
+
+    void noteDirection(Direction direction) {
+        inferred.put(Name.DIRECTION, direction == Direction.ONE_WAY ? "one way" : "round trip");
+    }
+
+    void noteColumn(ColumnLayout columns, int column) {
+        if (columns.width() > 1 && column().isEmpty()) {
+            inferred.put(Name.COLUMN, columns.option(column));
+            // 'column 2' also bears on which separator is found
+            if (columns.option(column).equals("2")) {
+                inferred.put(Name.SEPARATOR, columns.table().separator().name().toLowerCase(Locale.ROOT));
+            }
+        }
+    }
+
+    void noteWeights(ColumnLayout columns, int column) {
+        inferred.put(Name.WEIGHTS, columns.option(column));
+    }
+
+    /** The reading, with the options that were given and those that were noted. */
+    DelayFile.Reading reading(Links links, String summary) {
+        Map<Name, String> all = new EnumMap<>(inferred);
+        all.putAll(values);
+        return new DelayFile.Reading(
+                links,
+                summary,
+                all.entrySet().stream()
+                        .map(option ->
+                                (option.getKey().isLabelled() ? option.getKey().word() + " " : "") + option.getValue())
+                        .collect(Collectors.joining(", ")));
     }
 
     boolean isMatrix() {

@@ -88,6 +88,7 @@ final class DelayListReader {
     /** The scale of a column, with the unit that its name or the title states. */
     static DelayConverter scale(ColumnLayout columns, int column, DelayFileOptions options) {
         String name = columns.name(column);
+        options.noteColumn(columns, column);
         return new DelayConverter(
                 options,
                 columns.numbers(column),
@@ -141,7 +142,7 @@ final class DelayListReader {
         if (!isColumnGiven) {
             footer.requireNone();
         }
-        return new DelayFile.Reading(samples.links(options), summary(samples.count(), "") + warning(order));
+        return options.reading(samples.links(options), summary(samples.count(), "") + warning(order));
     }
 
     private String warning(SortOrder order) {
@@ -167,7 +168,7 @@ final class DelayListReader {
         });
         String warning =
                 options.saysWhetherCumulative() ? "" : HistogramWarnings.ofWeights(columns.name(weights), weighted);
-        return new DelayFile.Reading(
+        return options.reading(
                 weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)) + warning);
     }
 

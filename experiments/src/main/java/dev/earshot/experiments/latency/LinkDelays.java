@@ -45,7 +45,7 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                                 sigma);
             }
         }
-        return new DelayFile.Reading(
+        return options.reading(
                 Links.matrix(delays), summary(chosen.subList(0, n), scale) + remarks(samples) + matrix.warning());
     }
 

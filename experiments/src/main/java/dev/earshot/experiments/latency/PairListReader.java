@@ -77,6 +77,7 @@ final class PairListReader {
                         .among(columns.numeric().stream()
                                 .filter(column -> column != from && column != to)
                                 .toList()));
+        options.noteColumn(columns, delays);
         areSamples = new DelayColumnChooser(columns).weights(delays).isEmpty()
                 && IntStream.range(0, columns.width())
                         .filter(column -> column != from && column != to)

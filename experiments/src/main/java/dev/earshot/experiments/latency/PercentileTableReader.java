@@ -283,7 +283,7 @@ final class PercentileTableReader {
             rank = upTo;
             before = nanos;
         }
-        return new DelayFile.Reading(
+        return options.reading(
                 weighted.links(),
                 LabelMatcher.count(weighted.count(), "percentile") + ", weighted, " + scale.summary() + scale.hint());
     }

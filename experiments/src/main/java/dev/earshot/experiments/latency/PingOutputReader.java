@@ -275,7 +275,7 @@ final class PingOutputReader {
         }
         // the totals of ping do not say whose they are
         long missing = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
-        return new DelayFile.Reading(
+        return options.reading(
                 samples.links(options),
                 LabelMatcher.count(samples.count(), "ping") + " of " + LabelMatcher.list(List.copyOf(chosen)) + ", "
                         + scale.summary()

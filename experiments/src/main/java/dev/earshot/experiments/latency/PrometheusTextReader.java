@@ -106,8 +106,9 @@ final class PrometheusTextReader {
                 && samples(file, options).stream()
                         .anyMatch(sample ->
                                 sample.hasBound() && (sample.metric() + "_bucket{" + sample.rest()).contains(metric))) {
-            throw new IllegalArgumentException(options.file()
-                    + " has a cumulative histogram, since its lines have the label le; add the option 'cumulative', or 'not cumulative' and 'column NAME' to read it as a table");
+            throw new IllegalArgumentException(
+                    options.file()
+                            + " has a cumulative histogram, since its lines have the label le; add the option 'cumulative', or 'not cumulative' and 'column NAME' to read it as a table");
         } else if (HEADER_OF_BOUNDS.matcher(head.get(0)).find()
                 || head.stream()
                         .anyMatch(line -> !line.startsWith("#")

@@ -191,6 +191,18 @@ class DelayListReaderTest {
                 .isEqualTo("1 delay, round trips halved to one way, 1.5 ms");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
+            seq,rtt_us¶1,7¶2,6             :: ``             :: us, one way, column rtt_us
+            host;Latenz, ms¶a;7¶b;6        :: round trip     :: ms, round trip, column 2, separator semicolon
+            count,le¶7,2¶9,4               :: cumulative, s  :: s, one way, column le, weights count, cumulative
+            7¶6                            :: skip=1, unit s :: one way, unit s, skip 1
+            h : 4.00 8.00                  :: ``             :: round trip
+            """)
+    void the_printed_options_include_what_was_inferred(String text, String options, String printed) {
+        assertThat(SavedDelayFile.list(folder, text, options).options()).isEqualTo(printed);
+    }
+
     @Test
     void a_plain_list_gives_the_draws_of_its_numbers_and_the_hash_of_its_lines() {
         SplittableRandom random = new SplittableRandom(7);

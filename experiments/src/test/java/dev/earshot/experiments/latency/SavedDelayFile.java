@@ -1,6 +1,11 @@
 package dev.earshot.experiments.latency;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.earshot.runtime.faults.Delay;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.faults.Network;
+import dev.earshot.specs.Pid;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +19,7 @@ import java.util.TreeMap;
 /** A text saved as the file {@code d} and read back. In the text, {@code ¶} ends a line and {@code →} is a tab. */
 final class SavedDelayFile {
     private static final int DRAWS = 4000;
+    private static final String ROUND_TRIP_HINT = "; if these are round trips, add the option 'round trip'";
 
     private SavedDelayFile() {}
 
@@ -27,11 +33,39 @@ final class SavedDelayFile {
     }
 
     static DelayFile.Reading list(Path folder, String text, String options) {
-        return open(folder, "measured", text, options).read().apply(3);
+        return read(folder, "measured", text, options, 3);
     }
 
     static DelayFile.Reading matrix(Path folder, String text, String options, int n) {
-        return open(folder, "matrix", text, options).read().apply(n);
+        return read(folder, "matrix", text, options, n);
+    }
+
+    /** Also checks, for every file of the tests, that the printed options give the same reading. */
+    static DelayFile.Reading read(Path folder, String form, String text, String options, int n) {
+        DelayFile.Reading reading = open(folder, form, text, options).read().apply(n);
+        DelayFile.Reading again;
+        try {
+            again = open(folder, form, text, reading.options()).read().apply(n);
+        } catch (IllegalArgumentException e) {
+            throw new AssertionError(text + " is refused with " + reading.options(), e);
+        }
+        assertThat(again.options()).as(text).isEqualTo(reading.options());
+        assertThat(again.summary()).as(text).isEqualTo(reading.summary().replace(ROUND_TRIP_HINT, ""));
+        assertThat(draws(again, n)).as("%s with %s", text, reading.options()).isEqualTo(draws(reading, n));
+        return reading;
+    }
+
+    /** The delays of messages on all links during two seconds. */
+    private static List<Long> draws(DelayFile.Reading reading, int n) {
+        Faults faults = Faults.seeded(1).network(Network.FAULTLESS.withLinks(reading.links()));
+        List<Long> all = new ArrayList<>();
+        for (int p = 0; p < n; p++) {
+            Faults.Sender sender = faults.from(Pid.of(p), n);
+            for (int message = 0; message < 100; message++) {
+                all.add(sender.fate(message % n, 0, message * 20_000_000L));
+            }
+        }
+        return all;
     }
 
     /** The share of the draws that each delay in ms has. */
