@@ -220,7 +220,23 @@ final class DelayColumnChooser {
                 && columns.numeric().stream().noneMatch(other -> other != 0 && hasUnit(other));
     }
 
-    private boolean namesClock(int column) {
+    /** The first other column that looks like the times at which the delays were measured. */
+    Optional<Integer> times(int delays) {
+        return IntStream.range(0, columns.width())
+                .filter(column -> column != delays)
+                .filter(column ->
+                        TimestampParser.isTimestamp(columns.cells(column).get(0))
+                                || (rises(column)
+                                        && (namesClock(column)
+                                                || hasUnit(column)
+                                                || LabelMatcher.words(columns.name(column))
+                                                        .contains("time")
+                                                || (columns.name(column).isEmpty() && !columns.isIndex(column)))))
+                .boxed()
+                .findFirst();
+    }
+
+    boolean namesClock(int column) {
         return CLOCK.matcher(LabelMatcher.words(columns.name(column))).matches();
     }
 

@@ -8,6 +8,7 @@ import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.text.TextFile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -19,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The arguments of {@code measured(…)} or {@code matrix(…)}: a file, and options in any order. */
+/** The arguments of {@code measured(…)}, {@code trace(…)} or {@code matrix(…)}: a file, and options in any order. */
 final class DelayFileOptions {
     private static final Pattern QUOTED_FILE = Pattern.compile("([\"'])(.+?)\\1\\s*(?:,(.*))?");
     private static final Pattern DIRECTION = Pattern.compile("(?i)(round[ -]?trips?|rtt)|one[ -]?way");
@@ -51,6 +52,9 @@ final class DelayFileOptions {
         SEPARATOR("separator comma", true, true),
         DECIMAL("decimal comma", true, true),
         SKIP("skip 2", true, true),
+        TIME("time COLUMN", false, false),
+        TIME_UNIT("times in s", false, false),
+        EVERY("every 100ms", false, false),
         START("start random", false, false);
 
         private final String example;
@@ -110,7 +114,7 @@ final class DelayFileOptions {
         }
         // the two halves of 0,5ms or sigma 0,3
         for (int i = rest.size() - 2; i >= 0; i--) {
-            if (rest.get(i).strip().matches("(sigma |unit )?[0-9]+")
+            if (rest.get(i).strip().matches("(sigma |unit |every )?[0-9]+")
                     && rest.get(i + 1).matches("[0-9]+ ?\\p{L}*")) {
                 rest.set(i, rest.get(i) + "," + rest.remove(i + 1));
             }
@@ -118,6 +122,13 @@ final class DelayFileOptions {
         boolean inPlaces = false;
         for (String value : rest) {
             inPlaces = options.add(value.strip(), inPlaces);
+        }
+        if (options.time().isPresent() && options.interval().isPresent()) {
+            throw new IllegalArgumentException(
+                    "'time' and 'every' both say when the rows were measured; give one of them");
+        } else if (options.timeUnit().isPresent() && options.time().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the unit of the times needs their column; add the option 'time COLUMN'");
         }
         return options;
     }
@@ -156,7 +167,7 @@ final class DelayFileOptions {
 
     private List<Name> names() {
         return Arrays.stream(Name.values())
-                .filter(name -> matrix ? name.ofMatrix : name.ofList || (trace && name == Name.START))
+                .filter(name -> matrix ? name.ofMatrix : name.ofList || (trace && !name.ofMatrix))
                 .toList();
     }
 
@@ -199,6 +210,10 @@ final class DelayFileOptions {
         inferred.put(Name.WEIGHTS, columns.option(column));
     }
 
+    void noteTimeUnit(DelayUnit unit) {
+        inferred.put(Name.TIME_UNIT, "in " + unit);
+    }
+
     /** The reading, with the options that were given and those that were noted. */
     DelayFile.Reading reading(Links links, String summary) {
         Map<Name, String> all = new EnumMap<>(inferred);
@@ -220,6 +235,34 @@ final class DelayFileOptions {
         return trace;
     }
 
+    /** Whether the trace is replayed by its clock, and not row by row. */
+    boolean isTimed() {
+        return values.containsKey(Name.TIME) || values.containsKey(Name.EVERY);
+    }
+
+    /** The column of times. */
+    Optional<String> time() {
+        return unquoted(Name.TIME);
+    }
+
+    Optional<DelayUnit> timeUnit() {
+        return get(Name.TIME_UNIT).map(text -> parseUnit(text.replaceFirst("^in\\s+", "")));
+    }
+
+    /** The nanoseconds from one row to the next. */
+    Optional<Long> interval() {
+        return get(Name.EVERY).map(DelayFileOptions::parseInterval);
+    }
+
+    private static long parseInterval(String text) {
+        Duration interval = NamedValues.span(text);
+        if (interval.isZero() || interval.toDays() >= TimedTrace.MAX_DAYS) {
+            throw new IllegalArgumentException(
+                    "'every " + text + "' must be above 0 and below " + TimedTrace.MAX_DAYS + " days");
+        }
+        return interval.toNanos();
+    }
+
     boolean startsAtRandom() {
         return oneOf(get(Name.START).orElse("first"), List.of(Start.values())) == Start.RANDOM;
     }
@@ -233,11 +276,12 @@ final class DelayFileOptions {
     }
 
     Optional<DelayUnit> unit() {
-        return get(Name.BARE_UNIT)
-                .or(() -> get(Name.UNIT))
-                .map(text -> DelayUnit.of(text)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("'" + text + "' is not a unit, such as ms or 500us")));
+        return get(Name.BARE_UNIT).or(() -> get(Name.UNIT)).map(DelayFileOptions::parseUnit);
+    }
+
+    private static DelayUnit parseUnit(String text) {
+        return DelayUnit.of(text)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a unit, such as ms or 500us"));
     }
 
     /** Whether the unit holds whatever the header says. */
@@ -261,7 +305,7 @@ final class DelayFileOptions {
 
     /** Whether an option says that each row is one measurement. */
     boolean saysRowsAreSamples() {
-        return values.containsKey(Name.WEIGHTS) && weights().isEmpty();
+        return (isTimed() || values.containsKey(Name.WEIGHTS)) && weights().isEmpty();
     }
 
     boolean isCumulative() {
@@ -310,6 +354,7 @@ final class DelayFileOptions {
                     SeparatorSniffer sniffer = new SeparatorSniffer(file, head, decimalMark());
                     return matrix
                                     || isCumulative()
+                                    || time().isPresent()
                                     || column().filter("2"::equals).isPresent()
                             ? sniffer.ofColumns()
                             : sniffer.ofList();

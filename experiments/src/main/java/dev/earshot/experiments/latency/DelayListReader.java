@@ -9,6 +9,8 @@ import dev.earshot.runtime.text.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -25,6 +27,7 @@ final class DelayListReader {
     private final DelayFileOptions options;
     private final boolean isColumnGiven;
     private final MetricRowFilter metrics;
+    private long delays;
     private long missing;
     private long zeros;
 
@@ -100,10 +103,11 @@ final class DelayListReader {
     private static DelayFile.Reading read(ColumnLayout columns, DelayFileOptions options) {
         DelayColumnChooser choice = new DelayColumnChooser(columns);
         Optional<Integer> weights = options.weights().map(columns::find);
+        Optional<Integer> times = options.time().map(columns::find);
         int column = options.column()
                 .map(columns::find)
                 .orElseGet(() -> choice.among(columns.numeric().stream()
-                        .filter(other -> !weights.equals(Optional.of(other)))
+                        .filter(other -> !weights.equals(Optional.of(other)) && !times.equals(Optional.of(other)))
                         .toList()));
         if (weights.isEmpty() && options.column().isEmpty() && !options.saysRowsAreSamples()) {
             if (IntStream.range(0, Math.max(2, column))
@@ -123,60 +127,99 @@ final class DelayListReader {
                         + "' if that column has delays and no counts");
             });
         }
+        if (times.equals(Optional.of(column))) {
+            throw new IllegalArgumentException("the options 'time' and 'column' both name column "
+                    + columns.label(column) + " of " + options.file() + "; 'time' is for when each delay was measured");
+        }
         DelayListReader reader = new DelayListReader(columns, column, options);
-        return weights.map(reader::weighted).orElseGet(reader::uniform);
+        return weights.map(reader::weighted)
+                .orElseGet(() -> options.isTimed() ? reader.timed(times) : reader.uniform());
     }
 
     private DelayFile.Reading uniform() {
         DelaySamples samples =
                 new DelaySamples(table.file().name(), table.file().lines());
-        SummaryRowDetector footer = new SummaryRowDetector(columns, column);
         SortOrder order = new SortOrder();
-        forEachDelay(row -> {
-            long nanos = nanos(row);
-            samples.add(nanos);
-            order.add((double) nanos);
-            zeros += nanos == 0 ? 1 : 0;
-            footer.add(row, nanos);
+        forEachSample(
+                (row, nanos) -> {
+                    samples.add(nanos);
+                    order.add((double) nanos);
+                },
+                row -> {});
+        DelayColumnChooser chooser = new DelayColumnChooser(columns);
+        Optional<Integer> times = options.isTrace() ? chooser.times(column) : Optional.empty();
+        IntStream others = IntStream.range(0, columns.width())
+                .filter(other -> !(times.equals(Optional.of(other)) && chooser.namesClock(other)));
+        String warning =
+                options.saysRowsAreSamples() ? "" : HistogramWarnings.ofSamples(columns, column, order, others);
+        return options.reading(
+                samples.links(options),
+                summary("")
+                        + times.map(found -> DelaySamples.remarkOnTimes(columns.option(found)))
+                                .orElse("")
+                        + (warning.isEmpty()
+                                ? ""
+                                : warning
+                                        + ", so add the option 'weights NAME' or 'cumulative' for a histogram, or else 'weights none'"));
+    }
+
+    private DelayFile.Reading timed(Optional<Integer> times) {
+        TimedTrace trace = new TimedTrace(options);
+        ToDoubleFunction<TableRow> clock = times.map(this::clockIn).orElseGet(() -> {
+            double interval = (double) options.interval().orElseThrow();
+            return row -> interval * trace.rows();
         });
+        forEachSample((row, nanos) -> trace.add(clock.applyAsDouble(row), nanos, row.line()), row -> {
+            if (times.map(found -> !CellNumberParser.isMissing(row.cell(found))).orElse(true)) {
+                trace.add(clock.applyAsDouble(row), TimedTrace.LOST, row.line());
+            }
+        });
+        return trace.reading(summary(""));
+    }
+
+    private ToDoubleFunction<TableRow> clockIn(int times) {
+        TimestampParser parser = new TimestampParser(options, columns.name(times), columns.numbers(times));
+        return row -> parser.sinceFirst(row.cell(times), row.line());
+    }
+
+    private void forEachSample(ObjLongConsumer<TableRow> action, Consumer<TableRow> withoutValue) {
+        SummaryRowDetector footer = new SummaryRowDetector(columns, column);
+        forEachDelay(
+                row -> {
+                    long nanos = nanos(row);
+                    action.accept(row, nanos);
+                    zeros += nanos == 0 ? 1 : 0;
+                    footer.add(row, nanos);
+                },
+                withoutValue);
         if (!isColumnGiven) {
             footer.requireNone();
         }
-        return options.reading(samples.links(options), summary(samples.count(), "") + warning(order));
-    }
-
-    private String warning(SortOrder order) {
-        String warning = options.saysRowsAreSamples()
-                ? ""
-                : HistogramWarnings.ofSamples(columns, column, order, IntStream.range(0, columns.width()));
-        return warning.isEmpty()
-                ? ""
-                : warning
-                        + ", so add the option 'weights NAME' or 'cumulative' for a histogram, or else 'weights none'";
     }
 
     private DelayFile.Reading weighted(int weights) {
         CellNumberParser numbers = columns.numbers(weights);
         WeightedDelays weighted = new WeightedDelays(options);
-        forEachDelay(row -> {
-            long nanos = nanos(row);
-            try {
-                weighted.add(nanos, numbers.parse(row.cell(weights)).value());
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(table.where(row) + ": " + e.getMessage(), e);
-            }
-        });
+        forEachDelay(
+                row -> {
+                    long nanos = nanos(row);
+                    try {
+                        weighted.add(nanos, numbers.parse(row.cell(weights)).value());
+                    } catch (IllegalArgumentException e) {
+                        throw new IllegalArgumentException(table.where(row) + ": " + e.getMessage(), e);
+                    }
+                },
+                row -> {});
         String warning =
                 options.saysWhetherCumulative() ? "" : HistogramWarnings.ofWeights(columns.name(weights), weighted);
-        return options.reading(
-                weighted.links(), summary(weighted.count(), " weighted by " + columns.label(weights)) + warning);
+        return options.reading(weighted.links(), summary(" weighted by " + columns.label(weights)) + warning);
     }
 
     private long nanos(TableRow row) {
         return scale.nanos(metrics.delay(row), table.file().name(), row.line());
     }
 
-    private void forEachDelay(Consumer<TableRow> action) {
+    private void forEachDelay(Consumer<TableRow> action, Consumer<TableRow> withoutValue) {
         long first = columns.body().get(0).line();
         int width = isColumnGiven || !columns.names().isEmpty() ? columns.width() : narrowest();
         int allowed = columns.names().size() > 1 ? columns.names().size() : width;
@@ -185,7 +228,9 @@ final class DelayListReader {
                 check(row, allowed);
                 if (CellNumberParser.isMissing(row.cell(column))) {
                     missing++;
+                    withoutValue.accept(row);
                 } else {
+                    delays++;
                     action.accept(row);
                 }
             }
@@ -255,9 +300,9 @@ final class DelayListReader {
         return column > 0 || !row.cell(0).contains(".");
     }
 
-    private String summary(int count, String weighting) {
+    private String summary(String weighting) {
         boolean named = columns.width() > 1 || !columns.names().isEmpty();
-        return LabelMatcher.count(count, "delay") + (named ? " in column " + columns.label(column) : "") + weighting
+        return LabelMatcher.count(delays, "delay") + (named ? " in column " + columns.label(column) : "") + weighting
                 + ", "
                 + scale.summary()
                 + (missing == 0 ? "" : "; " + LabelMatcher.count(missing, "row") + " without a value left out")

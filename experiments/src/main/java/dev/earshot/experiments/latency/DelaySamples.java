@@ -28,6 +28,11 @@ final class DelaySamples {
         return count;
     }
 
+    /** What the summary of a trace says if its column of times is unused. */
+    static String remarkOnTimes(String column) {
+        return "; each message takes the next row, so add the option 'time " + column + "' to replay by the clock";
+    }
+
     /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does, or replays a trace on each link. */
     Links links(DelayFileOptions options) {
         if (count == 0) {

@@ -92,9 +92,11 @@ final class PingOutputReader {
     private final DelayFileOptions options;
     private final DelayConverter scale;
     private final DelaySamples samples;
+    private final Optional<PingClock> clock;
     private final Set<String> hosts = new LinkedHashSet<>();
     private final Set<String> chosen = new LinkedHashSet<>();
     private final Set<String> probed = new HashSet<>();
+    private boolean hasTimestamps;
     private long line;
     private long lost;
     private long unanswered;
@@ -114,6 +116,7 @@ final class PingOutputReader {
         this.scale = new DelayConverter(
                 options, CellNumberParser.of(DecimalMark.POINT), Optional.empty(), "", Direction.ROUND_TRIP);
         this.samples = new DelaySamples(file.name(), file.lines());
+        this.clock = options.isTimed() ? Optional.of(new PingClock(options)) : Optional.empty();
     }
 
     /** Whether a file with these first lines is such output. */
@@ -186,7 +189,7 @@ final class PingOutputReader {
         }
         // without -q, fping -C prints each time twice
         if (!probed.contains(series.group(1)) && isChosen(series.group(1), series.group(1))) {
-            Stream.of(series.group(2).split(" +")).forEach(this::addTime);
+            Stream.of(series.group(2).split(" +")).forEach(millis -> addTime(millis, ""));
         }
         return true;
     }
@@ -199,7 +202,7 @@ final class PingOutputReader {
             if (probed.size() < MAX_HOSTS) {
                 probed.add(probe.group(1));
             }
-            addTime(probe.group(2) == null ? "-" : probe.group(2));
+            addTime(probe.group(2) == null ? "-" : probe.group(2), probe.group());
         }
         return true;
     }
@@ -215,7 +218,7 @@ final class PingOutputReader {
             String time = reply.below
                     ? Double.toString(CellNumberParser.estimate(reply.time) / 2)
                     : reply.time.replace(',', '.');
-            samples.add(scale.nanos(time + reply.unit, options.file(), line));
+            addDelay(time + reply.unit, text);
         });
         return found.isPresent();
     }
@@ -229,21 +232,31 @@ final class PingOutputReader {
             lost += Long.parseLong(Objects.requireNonNullElse(windows.group(1), windows.group(2)));
         } else if (UNANSWERED.matcher(text).find() && !text.matches("[0-9]+ unreachable")) {
             unanswered++;
+            clock.ifPresent(PingClock::skip);
         } else if (!options.former && ANY_TIME.matcher(text).results().count() % SUMMARY_TIMES != 0) {
             throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"
                     + " remove the line, or put the times in a table");
         } else if (!hosts.isEmpty() || OF_PROBE.matcher(text).find()) {
+            clock.ifPresent(PingClock::skip);
             firstUnread = unread++ == 0 ? line : firstUnread;
             leftOut = OF_PROBE.matcher(text).find() ? unread : leftOut;
         }
     }
 
-    private void addTime(String millis) {
+    private void addTime(String millis, String text) {
         if (millis.equals("-")) {
             lost++;
+            clock.ifPresent(PingClock::skip);
         } else {
-            samples.add(scale.nanos(millis.replace(',', '.') + "ms", options.file(), line));
+            addDelay(millis.replace(',', '.') + "ms", text);
         }
+    }
+
+    private void addDelay(String delay, String text) {
+        long nanos = scale.nanos(delay, options.file(), line);
+        samples.add(nanos);
+        hasTimestamps |= PingClock.hasTimestamp(text);
+        clock.ifPresent(it -> it.add(text, nanos, line));
     }
 
     private boolean isChosen(String name, String address) {
@@ -268,6 +281,9 @@ final class PingOutputReader {
         } else if (chosen.isEmpty() && !hosts.isEmpty()) {
             throw new IllegalArgumentException(
                     options.file() + " has no reply from " + options.host().orElseThrow() + "; its hosts are " + all);
+        } else if (clock.isPresent() && chosen.size() > 1) {
+            throw new IllegalArgumentException(options.file() + " has replies from " + all
+                    + ", but a clock replays one host; choose it with the option 'host NAME'");
         } else if (samples.count() == 0) {
             throw new IllegalArgumentException(
                     options.file()
@@ -275,18 +291,19 @@ final class PingOutputReader {
         }
         // the totals of ping do not say whose they are
         long missing = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
-        return options.reading(
-                samples.links(options),
-                LabelMatcher.count(samples.count(), "ping") + " of " + LabelMatcher.list(List.copyOf(chosen)) + ", "
-                        + scale.summary()
-                        + (belowResolution == 0
-                                ? ""
-                                : "; " + belowResolution + " with only an upper bound taken as half of it")
-                        + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model")
-                        + (duplicates == 0 ? "" : "; " + LabelMatcher.count(duplicates, "duplicate") + " left out")
-                        + (leftOut == 0
-                                ? ""
-                                : "; " + LabelMatcher.count(leftOut, "other line") + " left out, from line "
-                                        + firstUnread + " on"));
+        String summary = LabelMatcher.count(samples.count(), "ping") + " of " + LabelMatcher.list(List.copyOf(chosen))
+                + ", "
+                + scale.summary()
+                + (belowResolution == 0 ? "" : "; " + belowResolution + " with only an upper bound taken as half of it")
+                + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model")
+                + (duplicates == 0 ? "" : "; " + LabelMatcher.count(duplicates, "duplicate") + " left out")
+                + (leftOut == 0
+                        ? ""
+                        : "; " + LabelMatcher.count(leftOut, "other line") + " left out, from line " + firstUnread
+                                + " on");
+        return clock.map(it -> it.reading(summary))
+                .orElseGet(() -> options.reading(
+                        samples.links(options),
+                        summary + (options.isTrace() && hasTimestamps ? DelaySamples.remarkOnTimes("1") : "")));
     }
 }
