@@ -6,6 +6,7 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.faults.PerLinkDelay;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.Timeouts;
@@ -198,7 +199,8 @@ public final class StallDiagnosis {
         List<Pid> some = live.stream().limit(FEW).toList();
         for (Pid from : some) {
             for (Pid to : some) {
-                long delay = from.equals(to) ? 0 : median(it.network().links().between(from.index(), to.index()));
+                Delay link = it.network().links().between(from.index(), to.index());
+                long delay = from.equals(to) || link instanceof PerLinkDelay ? 0 : median(link);
                 if (delay >= largest / 2) {
                     return Optional.of("messages from " + from + " to " + to + " take about " + millis(delay)
                             + ", and the " + (isFirst ? "first" : "largest") + " timeout is " + millis(largest)
