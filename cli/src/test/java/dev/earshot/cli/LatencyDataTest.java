@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LatencyDataTest {
     @TempDir
@@ -38,6 +40,58 @@ class LatencyDataTest {
         assertThat(ran.err())
                 .isEqualTo("read d.txt: 2 pings of h, round trips halved to one way, 2 to 4 ms; options: round trip\n");
         assertThat(ran.out()).contains("RESULT runs=2 settings=2 ");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_warning_reaches_the_terminal_and_the_page() throws IOException {
+        Files.writeString(folder.resolve("d.csv"), "latency_ms,density\n2,0.7\n4,0.29\n8,0.01\n");
+        String warning = "; warning: all rows count alike, but the delays are sorted beside the unused column density";
+
+        Ran simulated = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv)");
+        Ran studied = Ran.in(
+                folder,
+                "experiment",
+                "--set=protocol=OneThirdRule",
+                "--set=delay=measured(d.csv)",
+                "--set=repetitions=1",
+                "--out=o");
+
+        assertThat(simulated.err()).contains(warning).endsWith("; options: ms, one way, column latency_ms\n");
+        assertThat(studied.err()).isEqualTo(simulated.err());
+        assertThat(folder.resolve("o/report.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " :: ", textBlock = """
+            trace(t.csv, time time_ms)                       :: same                       :: 12.000
+            1ms + p0 <-> all trace(t.csv, time time_ms)      :: same                       :: 12.000
+            6ms                                              :: trace(t.csv, time time_ms) :: 13.000
+            """)
+    void a_trace_follows_the_clock_of_the_run(String delay, String later, String decided) throws IOException {
+        Files.writeString(folder.resolve("t.csv"), "time_ms,delay_ms\n0,5\n4,7\n100,2\n");
+
+        Ran ran = Ran.in(
+                folder,
+                "simulate",
+                "OneThirdRule",
+                "--n=3",
+                "--delay=" + delay,
+                "--later-delay=" + later,
+                "--change-at=" + (later.equals("same") ? "never" : "5ms"));
+
+        assertThat(ran.out()).as(ran.err()).contains("after 2 rounds, at " + decided + " ms");
+    }
+
+    @Test
+    void a_run_that_stalls_under_a_trace_is_reported() throws IOException {
+        Files.writeString(folder.resolve("t.csv"), "900\n800\n");
+
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--delay=trace(t.csv, s, every 1s)");
+
+        assertThat(ran.exit()).as(ran.err()).isEqualTo(2);
     }
 
     @Test
