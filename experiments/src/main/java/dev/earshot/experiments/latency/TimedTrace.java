@@ -5,6 +5,7 @@ import dev.earshot.runtime.faults.Links;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -122,8 +123,9 @@ final class TimedTrace {
     private static Links links(long[] starts, long[] inForce, long period, boolean startsAtRandom) {
         return Links.all(Delay.perLink(link -> {
             long offset = startsAtRandom ? link.random().nextLong(period) : 0;
+            LongSupplier clock = TraceClock.of(link);
             return random -> {
-                int found = Arrays.binarySearch(starts, starts[0] + (Math.max(0, link.now()) + offset) % period);
+                int found = Arrays.binarySearch(starts, starts[0] + (clock.getAsLong() + offset) % period);
                 return inForce[found >= 0 ? found : -found - 2];
             };
         }));

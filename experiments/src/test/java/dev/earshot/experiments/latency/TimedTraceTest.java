@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.specs.Pid;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -112,6 +113,17 @@ class TimedTraceTest {
                             .floorEntry(reference.firstKey() + now % period)
                             .getValue());
         }
+    }
+
+    @Test
+    void a_process_that_joins_late_finds_the_trace_where_the_others_are() {
+        Faults faults =
+                Faults.seeded(1).delay(read("7¶3¶9", "ns, every 10h").links().between(0, 1));
+
+        TraceClock.startAt(
+                faults, System.currentTimeMillis() - Duration.ofHours(15).toMillis());
+
+        assertThat(faults.from(Pid.of(2), 3).fate(1, 0, 0)).isEqualTo(3);
     }
 
     @Test
