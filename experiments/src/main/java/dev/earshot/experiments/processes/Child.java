@@ -4,6 +4,7 @@ import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingText;
+import dev.earshot.experiments.latency.TraceClock;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.Codec;
@@ -104,8 +105,10 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     }
 
     private void happen(String line, Parameters parameters, Parameters.Drawn drawn) {
-        int incident = Integer.parseInt(line);
+        String[] incidentAndTime = line.split(" ", -1);
+        int incident = Integer.parseInt(incidentAndTime[0]);
         if (incident == BEGIN) {
+            TraceClock.startAt(faults, Long.parseLong(incidentAndTime[1]));
             faults.network(parameters.network());
         } else {
             drawn.incidents().get(incident).on(this);

@@ -67,8 +67,9 @@ final class Children implements AutoCloseable {
     }
 
     synchronized void tell(int incident) {
-        happened.append(incident).append('\n');
-        Stream.of(running).filter(Objects::nonNull).forEach(child -> write(child, incident + "\n"));
+        String line = incident + " " + System.currentTimeMillis() + "\n";
+        happened.append(line);
+        Stream.of(running).filter(Objects::nonNull).forEach(child -> write(child, line));
     }
 
     private static void write(Process child, String lines) {
