@@ -5,7 +5,9 @@ import dev.earshot.experiments.latency.DelayFileRules;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -23,20 +25,20 @@ final class DelayFiles {
         }
     }
 
-    private record Contents(IntFunction<DelayFile.Reading> readings, String name, String identity) {}
+    private record Contents(IntFunction<DelayFile.Reading> readings, String name, Path path, String identity) {}
 
     private record Group(String text, int n) {}
 
-    private final Path directory;
+    private final List<Path> directories;
     final DelayFileRules rules;
     private final Map<String, Supplier<Contents>> contents = new HashMap<>();
     private final Map<Group, DelayFile.Reading> readings = new LinkedHashMap<>();
     private long lines;
 
-    /** With paths relative to this folder. */
-    DelayFiles(Path directory, DelayFileRules rules) {
+    /** With paths relative to the first of these folders that has the file. */
+    DelayFiles(List<Path> directories, DelayFileRules rules) {
         this.rules = rules;
-        this.directory = directory;
+        this.directories = directories;
     }
 
     /** The delays among n that {@code measured(…)} or {@code matrix(…)} stands for. */
@@ -49,13 +51,15 @@ final class DelayFiles {
         }
     }
 
-    /** A hash of what is in the file. */
-    synchronized String identity(String text) {
-        return contents(text).identity();
+    /** The file that the text names, as it was read for a group of n. */
+    synchronized LoadedContent loaded(String text, int n) {
+        Contents file = contents(text);
+        return new LoadedContent(
+                file.identity(), Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))));
     }
 
     /** The name of the file, and what was read from it for a group of n. */
-    synchronized String summary(String text, int n) {
+    private String summary(String text, int n) {
         DelayFile.Reading reading = reading(text, n);
         return contents(text).name() + ": " + reading.summary()
                 + (rules == DelayFileRules.RELEASE_0_5
@@ -70,12 +74,12 @@ final class DelayFiles {
     /** A failure is kept too, since a pipe can be read only once. */
     private Supplier<Contents> read(String text) {
         try {
-            DelayFile file = DelayFile.open(text, directory, rules);
+            DelayFile file = DelayFile.open(text, directories, rules);
             if (lines + file.lines() > MAX_LINES) {
                 throw new IllegalArgumentException("with " + file.name() + " the delay files have more than "
                         + MAX_LINES + " lines together, which is the limit");
             }
-            Contents read = new Contents(file.read(), file.name(), file.identity());
+            Contents read = new Contents(file.read(), file.name(), file.path(), file.identity());
             lines += file.lines();
             return () -> read;
         } catch (IllegalArgumentException e) {

@@ -38,6 +38,9 @@ public record Experiment(
         List<Setting> settings,
         Map<String, String> origins,
         boolean instanceRows) {
+    /** The key that lists source files. Whoever supplies the classes of an experiment compiles them. */
+    public static final String SOURCES = "sources";
+
     /** Copies the collections. */
     public Experiment {
         axes = Collections.unmodifiableMap(new LinkedHashMap<>(axes));
@@ -81,6 +84,14 @@ public record Experiment(
         return axes.entrySet().stream()
                 .filter(axis -> axis.getValue().size() > 1)
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The delay files that its settings read. */
+    public List<LoadedFile> files() {
+        return settings.stream()
+                .flatMap(setting -> setting.files().stream())
+                .distinct()
                 .toList();
     }
 

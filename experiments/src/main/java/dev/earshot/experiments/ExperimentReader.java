@@ -22,8 +22,17 @@ final class ExperimentReader {
     static final String DEFAULT_NAME = "experiment";
 
     /** What an experiment has besides the keys of its grid. */
-    private static final List<String> OTHERS =
-            List.of("experiment", "question", "repetitions", "seed", "until", "x", "goal", "rows", WarmUpRule.KEY);
+    private static final List<String> OTHERS = List.of(
+            "experiment",
+            "question",
+            "repetitions",
+            "seed",
+            "until",
+            "x",
+            "goal",
+            "rows",
+            Experiment.SOURCES,
+            WarmUpRule.KEY);
 
     /** More settings than anybody means. */
     private static final long MOST_SETTINGS = 100_000;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
  * A user's class or delay file that was loaded for the value of a key.
  *
  * @param hash changes when the class or the file does
- * @param summary the name of a file, and what was read from it; empty for a class
+ * @param file empty for a class
  */
 @NullMarked
-record LoadedContent(String hash, Optional<String> summary) {}
+record LoadedContent(String hash, Optional<LoadedFile> file) {}

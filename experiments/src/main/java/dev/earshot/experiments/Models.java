@@ -29,7 +29,7 @@ public final class Models {
     static final String DELAYS =
             "none, 5ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms), log-normal(median 5ms, sigma 0.5),"
                     + " normal(mean 5ms, deviation 1ms), correlated(mean 5ms, deviation 1ms, correlation 0.9),"
-                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), trace(FILE, ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
+                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), trace(FILE, ms), trace(FILE, ms, time COLUMN), trace(FILE, ms, every 100ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
                     + " lan, regions, 5ms + p0 -> p1 50ms, or class: and the name of a class that implements Delay";
     static final String LOSSES = "a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01,"
             + " to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss";
@@ -38,7 +38,7 @@ public final class Models {
             + "; 50ms + p0 10ms gives p0 its own";
 
     private final ClassLoader classes;
-    private final Path directory;
+    private final List<Path> directories;
     private final DelayFiles files;
 
     // One model for each text, so that a link keeps its state when the rest of the network changes.
@@ -54,14 +54,14 @@ public final class Models {
      * @param directory the base of relative file paths
      */
     public Models(ClassLoader classes, Path directory) {
-        this(classes, directory, DelayFileRules.NEW_STUDY);
+        this(classes, List.of(directory), DelayFileRules.NEW_STUDY);
     }
 
-    /** The same, with these rules for delay files. */
-    public Models(ClassLoader classes, Path directory, DelayFileRules rules) {
+    /** The same, with these rules for delay files, each of which comes from the first folder that has it. */
+    public Models(ClassLoader classes, List<Path> directories, DelayFileRules rules) {
         this.classes = classes;
-        this.directory = directory;
-        this.files = new DelayFiles(directory, rules);
+        this.directories = List.copyOf(directories);
+        this.files = new DelayFiles(this.directories, rules);
         this.delays = new ConcurrentHashMap<>();
         this.losses = new ConcurrentHashMap<>();
         this.hashes = new ConcurrentHashMap<>();
@@ -70,7 +70,7 @@ public final class Models {
 
     private Models(Models shared, Consumer<LoadedContent> loaded) {
         this.classes = shared.classes;
-        this.directory = shared.directory;
+        this.directories = shared.directories;
         this.files = shared.files;
         this.delays = shared.delays;
         this.losses = shared.losses;
@@ -89,8 +89,8 @@ public final class Models {
     }
 
     /** What paths are relative to. */
-    public Path directory() {
-        return directory;
+    public List<Path> directories() {
+        return directories;
     }
 
     /** How long messages take among n. */
@@ -107,7 +107,7 @@ public final class Models {
             return Links.threeRegions();
         } else if (DelayFile.isNamedBy(text)) {
             Links links = files.reading(text, n).links();
-            loaded.accept(new LoadedContent(files.identity(text), Optional.of(files.summary(text, n))));
+            loaded.accept(files.loaded(text, n));
             return links;
         } else if (UserClass.isNamedBy(text)) {
             UserClass<Delay> type = own(text, Delay.class);
@@ -131,7 +131,7 @@ public final class Models {
 
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
-        return new Models(classes, directory, files.rules);
+        return new Models(classes, directories, files.rules);
     }
 
     private static Delay delay(String text) {

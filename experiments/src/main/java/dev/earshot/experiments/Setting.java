@@ -88,10 +88,14 @@ public final class Setting {
 
     /** A line for each delay file that it reads: its name, and what was read from it. */
     public List<String> filesRead() {
+        return files().stream().map(LoadedFile::summary).distinct().toList();
+    }
+
+    /** The delay files that it reads. */
+    public List<LoadedFile> files() {
         return contents.values().stream()
                 .flatMap(List::stream)
-                .flatMap(content -> content.summary().stream())
-                .distinct()
+                .flatMap(content -> content.file().stream())
                 .toList();
     }
 

@@ -127,16 +127,15 @@ public final class ExperimentCommand extends Question implements Shardable {
         if (replaces && shard.isPresent()) {
             throw new InputException("--replace cannot be combined with --shard; give the shards another --out");
         }
-        List<SettingLine> entries = shards.map(ExperimentShards::entries)
-                .orElseGet(() -> ExperimentLoader.entries(console, file, settings));
+        StudyText text = shards.map(ExperimentShards::text).orElseGet(() -> StudyText.read(console, file, settings));
         Path relative = folder != null
                 ? folder
-                : Path.of("target", "earshot", Experiment.nameIn(entries).replaceAll("[^\\w-]+", "-"));
+                : Path.of("target", "earshot", Experiment.nameIn(text.entries()).replaceAll("[^\\w-]+", "-"));
         Experiment experiment = shards.isPresent()
-                ? ExperimentLoader.stored(console, classPath, entries)
+                ? ExperimentLoader.stored(console, classPath, text)
                 : shard.isPresent() || replaces
-                        ? ExperimentLoader.read(console, classPath, entries)
-                        : ExperimentLoader.continuing(console, classPath, entries, relative);
+                        ? ExperimentLoader.read(console, classPath, text)
+                        : ExperimentLoader.continuing(console, classPath, text, relative);
         SettingOptions.noteFilesRead(console, experiment);
 
         if (shard.isPresent()) {
@@ -145,11 +144,15 @@ public final class ExperimentCommand extends Question implements Shardable {
                     LegacyDefaults.ALL.stream()
                             .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
                             .toList(),
-                    WarmUpRule.BEFORE.under(entries));
+                    WarmUpRule.BEFORE.under(text.entries()));
             return shard(
-                    console, ExperimentShards.making(experiment, shard.get().count()), named, shard.get(), relative);
+                    console,
+                    ExperimentShards.making(experiment, shard.get().count()),
+                    text.with(named),
+                    shard.get(),
+                    relative);
         } else if (shards.isPresent()) {
-            return merged(console, experiment, entries, shards.get(), relative);
+            return merged(console, experiment, text, shards.get(), relative);
         }
         return whole(console, experiment, relative);
     }
@@ -181,9 +184,10 @@ public final class ExperimentCommand extends Question implements Shardable {
         List<Run> with(T given) throws InterruptedException;
     }
 
-    private Answer shard(Console console, ExperimentShards records, List<SettingLine> entries, Shard shard, Path out)
+    private Answer shard(Console console, ExperimentShards records, StudyText text, Shard shard, Path out)
             throws InterruptedException {
-        try (ShardWriter attempt = new ShardWriter(console, records.study(spec, entries), shard, out)) {
+        try (ShardWriter attempt =
+                new ShardWriter(console, records.study(spec, text, console.directory()), shard, out)) {
             List<Run> runs =
                     swept(console, console.resolve(out), progress -> records.run(attempt, localThreads(), progress));
             return attempt.answer(runs.size(), (int) runs.stream()
@@ -192,11 +196,11 @@ public final class ExperimentCommand extends Question implements Shardable {
         }
     }
 
-    private Answer merged(
-            Console console, Experiment experiment, List<SettingLine> entries, ShardSet shards, Path relative)
+    private Answer merged(Console console, Experiment experiment, StudyText text, ShardSet shards, Path relative)
             throws InterruptedException {
         ExperimentShards records = ExperimentShards.merging(experiment, shards);
-        ShardProvenance provenance = shards.compare(console, records.study(spec, entries), records::isCode);
+        ShardProvenance provenance =
+                shards.compare(console, records.study(spec, text, console.directory()), records::isCode);
         Map<String, String> environment = environment(console, experiment, records.machine());
         if (provenance != ShardProvenance.THIS_EARSHOT) {
             environment.put(

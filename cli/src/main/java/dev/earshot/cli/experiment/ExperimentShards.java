@@ -1,5 +1,6 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.shard.ShardProvenance;
 import dev.earshot.cli.shard.ShardRecord;
 import dev.earshot.cli.shard.ShardSet;
@@ -15,12 +16,14 @@ import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.ShardedExperiment;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.text.UserPaths;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,6 +45,7 @@ final class ExperimentShards {
     private static final String METRICS = "metrics";
     private static final int ROWS_PER_RECORD = 10_000;
     private static final String KEY = "key ";
+    private static final String FOLDER = "folder of the study file";
     private static final String MACHINE = "machine ";
 
     /** A longer trace might not fit in a line of the file once it is escaped. */
@@ -84,9 +88,9 @@ final class ExperimentShards {
     }
 
     /** The keys that the shards were given, so that the merge needs no experiment file. */
-    static List<SettingLine> entries(ShardSet shards) {
+    static StudyText text(ShardSet shards) {
         String where = "in the shards";
-        return shards.study().under(KEY).entrySet().stream()
+        List<SettingLine> entries = shards.study().under(KEY).entrySet().stream()
                 .map(key -> new SettingLine(
                         where,
                         key.getKey(),
@@ -94,6 +98,12 @@ final class ExperimentShards {
                                 .map(text -> new SettingLine.Value(where, text))
                                 .toList()))
                 .toList();
+        String folder = String.join("", shards.study().facts().getOrDefault(FOLDER, List.of()));
+        try {
+            return new StudyText(entries, Path.of(folder));
+        } catch (InvalidPathException e) {
+            throw new InputException("the shards name the folder '" + folder + "', which is not a valid path here", e);
+        }
     }
 
     /** Where real-time runs were measured; this machine if there are none. */
@@ -101,11 +111,15 @@ final class ExperimentShards {
         return machine;
     }
 
-    /** The study of the experiment, which was read from these entries. */
-    StudyIdentity study(CommandSpec command, List<SettingLine> entries) {
+    /** The study of the experiment, which was read from this text in this working directory. */
+    StudyIdentity study(CommandSpec command, StudyText text, Path directory) {
         StudyIdentity study =
                 StudyIdentity.of(command, ShardedExperiment.code()).with(METRICS, columns);
-        for (SettingLine entry : entries) {
+        if (experiment.files().stream()
+                .anyMatch(file -> !file.path().equals(UserPaths.resolve(directory, file.name())))) {
+            study = study.with(FOLDER, List.of(text.folder().toString()));
+        }
+        for (SettingLine entry : text.entries()) {
             study = study.with(
                     KEY + entry.key(),
                     entry.values().stream().map(SettingLine.Value::text).toList());

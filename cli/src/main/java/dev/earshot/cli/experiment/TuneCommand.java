@@ -106,8 +106,8 @@ final class TuneCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         Optional<LatencyStatistic> chosen = Optional.ofNullable(goal).map(TuneCommand::statistic);
-        List<SettingLine> entries = ExperimentLoader.entries(console, file, settings);
-        Experiment whole = ExperimentLoader.read(console, classPath, entries);
+        StudyText text = StudyText.read(console, file, settings);
+        Experiment whole = ExperimentLoader.read(console, classPath, text);
         SettingOptions.noteFilesRead(console, whole);
         LatencyStatistic statistic = chosen.orElse(whole.goal());
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
@@ -121,7 +121,7 @@ final class TuneCommand extends Question {
         AtomicLong done = new AtomicLong();
         try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
             for (Map<Key, String> fixed : grid) {
-                Tuner.Study study = study(console, entries, fixed, searched.key());
+                Tuner.Study study = study(console, text, fixed, searched.key());
                 // a wrong range is reported for its ends, and not for each of its points
                 study.of(
                         Stream.of(searched.range().low(), searched.range().high())
@@ -151,16 +151,16 @@ final class TuneCommand extends Question {
         return answer.answer();
     }
 
-    private Tuner.Study study(Console console, List<SettingLine> entries, Map<Key, String> fixed, Key key) {
+    private Tuner.Study study(Console console, StudyText text, Map<Key, String> fixed, Key key) {
         return (values, repetitions, seed) -> {
-            List<SettingLine> lines = new ArrayList<>(entries);
+            List<SettingLine> lines = new ArrayList<>(text.entries());
             lines.removeIf(line -> List.of("until", "x", "rows", WarmUpRule.KEY).contains(line.key()));
             fixed.forEach((other, value) -> lines.add(SettingLine.of("", other.word(), List.of(value))));
             lines.add(SettingLine.of("", Key.RANDOM_NUMBERS.word(), List.of(RunDesign.SHARED)));
             lines.add(SettingLine.of("--over", key.word(), values));
             lines.add(SettingLine.of("--runs", "repetitions", List.of("" + repetitions)));
             lines.add(SettingLine.of("", "seed", List.of("" + seed)));
-            return ExperimentLoader.read(console, classPath, lines);
+            return ExperimentLoader.read(console, classPath, text.with(lines));
         };
     }
 

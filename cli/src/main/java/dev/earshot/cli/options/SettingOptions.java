@@ -104,7 +104,7 @@ public final class SettingOptions {
         }
         ClassPath classes = protocol.classPath.get(console);
         classes.checkClassesIn(entries);
-        Models models = new Models(classes.loader(), console.directory(), rules);
+        Models models = new Models(classes.loader(), List.of(console.directory()), rules);
         Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);
         noteFilesRead(console, experiment);
         return experiment.onlySetting();

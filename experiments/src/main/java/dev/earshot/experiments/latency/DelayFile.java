@@ -21,6 +21,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /**
  * The file that {@code measured(FILE, …)}, {@code trace(FILE, …)} or {@code matrix(FILE, …)} names, as its options say to read it.
@@ -71,12 +72,24 @@ public final class DelayFile {
 
     /** Like {@link #open(String, Path)}, for these rules. */
     public static DelayFile open(String text, Path directory, DelayFileRules rules) {
+        return open(text, List.of(directory), rules);
+    }
+
+    /** The same, from the first of these folders that has the file. */
+    public static DelayFile open(String text, List<Path> directories, DelayFileRules rules) {
         DelayFileOptions options = DelayFileOptions.of(text, rules);
-        Path path = UserPaths.resolve(directory, options.file());
-        if (!Files.exists(path)) {
-            throw new IllegalArgumentException(
-                    "'" + options.file() + "' cannot be read as a text file; there is no file " + path.normalize());
-        }
+        List<Path> places = directories.stream()
+                .map(directory -> UserPaths.resolve(directory, options.file()))
+                .toList();
+        Path path = places.stream()
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + options.file()
+                        + "' cannot be read as a text file; there is no file "
+                        + places.stream()
+                                .map(place -> place.normalize().toString())
+                                .distinct()
+                                .collect(Collectors.joining(" or "))));
         return new DelayFile(options, path, TextFile.open(path, options.file(), options.isMatrix() ? MATRIX : LIST));
     }
 

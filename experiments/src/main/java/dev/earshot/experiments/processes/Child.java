@@ -4,6 +4,7 @@ import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingText;
+import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.latency.TraceClock;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.ByteReader;
@@ -41,7 +42,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     static final String ACKNOWLEDGED = "incident ";
 
     /** What all children of a group are to run. */
-    record Order(SettingText setting, List<String> classPath, String directory, long seed) {}
+    record Order(SettingText setting, List<String> classPath, List<String> directories, long seed) {}
 
     static final Codec<Order> ORDERS = Codec.of(Order.class);
 
@@ -75,7 +76,8 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
             ClassLoader classes =
                     new ClassPathLoader("--classpath", places.toArray(URL[]::new), Child.class.getClassLoader());
             classes.setDefaultAssertionStatus(true);
-            Setting setting = order.setting().read(new Models(classes, Path.of(order.directory())));
+            List<Path> directories = order.directories().stream().map(Path::of).toList();
+            Setting setting = order.setting().read(new Models(classes, directories, DelayFileRules.NEW_STUDY));
             new Child<>(setting.protocol(), Integer.parseInt(args[1]), order.seed(), new FileOutputStream(args[2]))
                     .run(setting.parameters(), GroupConfig.read(folder.resolve("group.conf")));
         } catch (Throwable thrown) {

@@ -137,7 +137,9 @@ public final class ProcessGroup implements AutoCloseable {
                 Child.ORDERS.bytes(new Child.Order(
                         SettingText.of(setting),
                         classPath,
-                        setting.models().directory().toString(),
+                        setting.models().directories().stream()
+                                .map(Path::toString)
+                                .toList(),
                         seed)));
         for (int p = 0; p < n; p++) {
             children.start(p);

@@ -135,7 +135,8 @@ class ExperimentReportTest {
                 boolean decides = i < deciding[setting % deciding.length];
                 Measurements measured = new Measurements();
                 Stream.of(Metric.values()).forEach(metric -> measured.set(metric, 0));
-                measured.set(Metric.DECIDED, decides ? 1 : 0)
+                measured.set(Metric.PROPOSED, 1)
+                        .set(Metric.DECIDED, decides ? 1 : 0)
                         .set(
                                 Metric.LATENCY,
                                 decides ? millis[setting % millis.length] * 1e6 : Double.POSITIVE_INFINITY);
