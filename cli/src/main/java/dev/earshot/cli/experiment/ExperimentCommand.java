@@ -154,16 +154,28 @@ public final class ExperimentCommand extends Question implements Shardable {
         } else if (shards.isPresent()) {
             return merged(console, experiment, text, shards.get(), relative);
         }
-        return whole(console, experiment, relative);
+        RepeatFolder repeat = RepeatFolder.of(console, Optional.ofNullable(file), settings, text);
+        return whole(console, experiment, completed(repeat, console, experiment, text), relative);
     }
 
-    private Answer whole(Console console, Experiment experiment, Path relative) throws InterruptedException {
-        return reported(console, experiment, relative, environment(console, experiment, Origin.machine()), out -> {
-            if (replaces) {
-                discard(out);
-            }
-            return swept(console, out, progress -> sweep(console, experiment, out, progress));
-        });
+    private RepeatFolder completed(RepeatFolder repeat, Console console, Experiment experiment, StudyText text) {
+        return repeat.with(experiment, text, classPath.get(console))
+                .with(
+                        "--undecided",
+                        undecided == 0
+                                ? List.of()
+                                : spec.findOption("--undecided").stringValues());
+    }
+
+    private Answer whole(Console console, Experiment experiment, RepeatFolder repeat, Path relative)
+            throws InterruptedException {
+        return reported(
+                console, experiment, repeat, relative, environment(console, experiment, Origin.machine()), out -> {
+                    if (replaces) {
+                        discard(out);
+                    }
+                    return swept(console, out, progress -> sweep(console, experiment, out, progress));
+                });
     }
 
     private static void discard(Path out) {
@@ -207,7 +219,8 @@ public final class ExperimentCommand extends Question implements Shardable {
                     "merged by", environment.put("earshot", shards.study().earshot()));
             records.origins(shards).forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
         }
-        return reported(console, experiment, relative, environment, out -> {
+        RepeatFolder repeat = completed(RepeatFolder.of(console, text), console, experiment, text);
+        return reported(console, experiment, repeat, relative, environment, out -> {
             try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
                 return records.merge(
                         shards, provenance, out, localThreads(), (done, all, earlier) -> bar.at(done, all, "runs"));
@@ -217,12 +230,18 @@ public final class ExperimentCommand extends Question implements Shardable {
 
     /** @param inFolder puts all runs into the folder */
     private Answer reported(
-            Console console, Experiment experiment, Path relative, Map<String, String> environment, Runs<Path> inFolder)
+            Console console,
+            Experiment experiment,
+            RepeatFolder repeat,
+            Path relative,
+            Map<String, String> environment,
+            Runs<Path> inFolder)
             throws InterruptedException {
         console.folders().take(console, relative, "--out");
         Path out = console.resolve(relative);
         try {
             List<Run> runs = inFolder.with(out);
+            repeat.write(out, environment.get("earshot"));
             noteDown(console, runs);
             Summary summary = Summary.of(experiment, runs);
             ExperimentReport.write(summary, out, environment);

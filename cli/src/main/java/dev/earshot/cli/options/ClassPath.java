@@ -35,6 +35,7 @@ public final class ClassPath {
 
     private final String text;
     private final Map<String, Path> sources;
+    private final Optional<Compilation> compilation;
     private final Map<Path, String> places;
     private final Optional<StaleClassCheck> staleness;
     private final ClassPathLoaders loaders;
@@ -43,11 +44,13 @@ public final class ClassPath {
     private ClassPath(
             String text,
             Map<String, Path> sources,
+            Optional<Compilation> compilation,
             Map<Path, String> places,
             Optional<StaleClassCheck> staleness,
             ClassPathLoaders loaders) {
         this.text = text;
         this.sources = sources;
+        this.compilation = compilation;
         this.places = places;
         this.staleness = staleness;
         this.loaders = loaders;
@@ -58,6 +61,7 @@ public final class ClassPath {
         return new ClassPath(
                 "",
                 Map.of(),
+                Optional.empty(),
                 Map.of(),
                 Optional.empty(),
                 new ClassPathLoaders(Map.of(), Optional.empty(), Optional.empty()));
@@ -87,21 +91,26 @@ public final class ClassPath {
                 isDependent ? List.copyOf(sources.values()) : List.of(),
                 isOfBuild);
         Map<Path, String> places = new LinkedHashMap<>();
-        (isDependent ? code.compileWithProjectClasses(console) : alone)
-                .ifPresent(
-                        compiled -> places.put(compiled.classes(), String.join(File.pathSeparator, sources.keySet())));
+        Optional<Compilation> compilation = isDependent ? code.compileWithProjectClasses(console) : alone;
+        compilation.ifPresent(
+                compiled -> places.put(compiled.classes(), String.join(File.pathSeparator, sources.keySet())));
         places.putAll(precompiled);
         ClassPathLoaders loaders = new ClassPathLoaders(
                 places,
                 code.project().map(ProjectLibraries::of),
                 sources.values().stream().findFirst());
         return new ClassPath(
-                String.join(File.pathSeparator, places.values()), sources, places, Optional.of(staleness), loaders);
+                String.join(File.pathSeparator, places.values()),
+                sources,
+                compilation,
+                places,
+                Optional.of(staleness),
+                loaders);
     }
 
     /** The same places in a new loader, which shares no static state with this one. */
     ClassPath reloaded() {
-        return new ClassPath(text, sources, places, staleness, loaders.renewed());
+        return new ClassPath(text, sources, compilation, places, staleness, loaders.renewed());
     }
 
     List<Path> places() {
@@ -111,6 +120,17 @@ public final class ClassPath {
     /** The source files that were named. */
     public List<Path> sources() {
         return List.copyOf(sources.values());
+    }
+
+    /** The source files that were compiled, with those that the named ones use. */
+    public List<Path> compiledSources() {
+        return compilation.map(Compilation::sources).orElse(List.of());
+    }
+
+    /** The source files, jars and folders of classes, as they were typed or as the project has them. */
+    public List<String> entries() {
+        return Stream.concat(sources.keySet().stream(), places.values().stream().skip(compilation.isPresent() ? 1 : 0))
+                .toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.earshot.cli.sources;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,15 @@ public record Compilation(Optional<Path> output, String errors, List<Path> searc
      */
     public Path classes() {
         return output.orElseThrow(() -> new CompilationException(errors));
+    }
+
+    /** The searched files whose classes were compiled. */
+    public List<Path> sources() {
+        return searched.stream()
+                .flatMap(folder -> SourceFile.in(folder).stream())
+                .filter(file -> Files.exists(
+                        classes().resolve(SourceFile.read(file).className().replace('.', '/') + ".class")))
+                .toList();
     }
 
     /** Whether the other gave the same classes, or the same errors. */

@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -68,6 +69,17 @@ public final class ExperimentFile {
             throw new BadExperimentException(file.problems);
         }
         return entries;
+    }
+
+    /** A file that has these entries; of those with the same key, the last. */
+    public static String text(List<SettingLine> entries) {
+        Map<String, Object> keys = new LinkedHashMap<>();
+        for (SettingLine entry : entries) {
+            List<String> values =
+                    entry.values().stream().map(SettingLine.Value::text).toList();
+            keys.put(entry.key(), values.size() == 1 ? values.get(0) : values);
+        }
+        return new Yaml().dumpAsMap(keys);
     }
 
     private Node compose(String text) {

@@ -1,0 +1,170 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.sources.SourceFile;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.LegacyDefaults;
+import dev.earshot.experiments.LoadedFile;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.WarmUpRule;
+import dev.earshot.experiments.file.ExperimentFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of a study's results with which it can be repeated elsewhere: its files, and a script with its command. */
+@NullMarked
+final class RepeatFolder {
+    static final String NAME = "repeat";
+    static final String SCRIPT = "run.sh";
+
+    private final Console console;
+    private final StudyInputs inputs;
+    private final List<String> arguments = new ArrayList<>();
+    /** What the script needs besides the copies. */
+    private final List<String> remarks = new ArrayList<>();
+
+    private RepeatFolder(Console console) {
+        this.console = console;
+        this.inputs = new StudyInputs(console.directory());
+    }
+
+    /** Reads the files of a study that was given as a file and with {@code --set}. */
+    static RepeatFolder of(Console console, Optional<Path> file, List<String> settings, StudyText text) {
+        if (file.filter(path -> !Files.isRegularFile(console.resolve(path))).isPresent()) {
+            return of(console, text);
+        }
+        RepeatFolder folder = new RepeatFolder(console);
+        file.map(console::resolve).ifPresent(path -> {
+            folder.inputs.add(path);
+            folder.arguments.add(folder.path(path));
+        });
+        settings.forEach(folder::set);
+        return folder;
+    }
+
+    /** The same for a study that came from shards or from a pipe. A file is made of its keys. */
+    static RepeatFolder of(Console console, StudyText text) {
+        RepeatFolder folder = new RepeatFolder(console);
+        Path file = console.resolve(text.folder()).resolve("study.yaml");
+        folder.inputs.add(file, ExperimentFile.text(text.entries()).getBytes(StandardCharsets.UTF_8));
+        folder.arguments.add(folder.path(file));
+        return folder;
+    }
+
+    /** Adds the sources and delay files of the experiment, and the defaults that it has taken. */
+    RepeatFolder with(Experiment experiment, StudyText text, ClassPath classes) {
+        addDefaults(experiment, text);
+        addCode(text, classes);
+        for (LoadedFile file : experiment.files()) {
+            if (file.path().isAbsolute() && file.path().toString().equals(file.name())
+                    || file.name().startsWith("~")) {
+                remarks.add("It reads " + file.name() + ", which is not copied, since it is named by that very path.");
+            } else {
+                inputs.add(file.path());
+            }
+        }
+        inputs.missing().forEach(name -> remarks.add("It reads " + name + ", which could not be copied."));
+        return this;
+    }
+
+    /** Adds an option of the command. */
+    RepeatFolder with(String option, List<String> values) {
+        values.forEach(value -> arguments.addAll(List.of(option, value)));
+        return this;
+    }
+
+    /** A later release may have other defaults, and a stored study may have kept those of an earlier one. */
+    private void addDefaults(Experiment experiment, StudyText text) {
+        for (Key key :
+                LegacyDefaults.ALL.stream().map(Map.Entry::getKey).distinct().toList()) {
+            String value = experiment.axes().getOrDefault(key, List.of()).get(0);
+            if (!text.names(key) && (key == Key.RULES || !value.equals(key.byDefault()))) {
+                set(key.word() + "=" + value);
+            }
+        }
+        if (experiment.warmsUp(WarmUpRule.WITHIN) && text.values(WarmUpRule.KEY).isEmpty()) {
+            set(WarmUpRule.KEY + "=" + WarmUpRule.WITHIN.word());
+        }
+    }
+
+    private void addCode(StudyText text, ClassPath classes) {
+        List<String> sources = text.values(Experiment.SOURCES).stream()
+                .map(SettingLine.Value::text)
+                .toList();
+        if (sources.stream().anyMatch(source -> Path.of(source).isAbsolute())) {
+            set(Experiment.SOURCES + "="
+                    + sources.stream().map(source -> path(Path.of(source))).collect(Collectors.joining(",")));
+        }
+        List<String> classPath = new ArrayList<>();
+        for (String entry : classes.entries()) {
+            Path place = console.resolve(Path.of(entry));
+            if (!SourceFile.isNamedBy(entry)) {
+                classPath.add(place.toAbsolutePath().normalize().toString());
+                remarks.add("The classes in " + entry + " are not copied; adjust --classpath.");
+                continue;
+            }
+            inputs.add(place);
+            if (text.protocolNames().contains(entry) && Path.of(entry).isAbsolute()) {
+                remarks.add("Seeds depend on the path of a protocol, so a copy of " + entry
+                        + " gets other random numbers.");
+            } else if (!text.protocolNames().contains(entry) && !sources.contains(entry)) {
+                classPath.add(path(place));
+            }
+        }
+        addUsedSources(classes);
+        if (!classPath.isEmpty()) {
+            with("--classpath", List.of(String.join(":", classPath)));
+        }
+    }
+
+    /** The compiler knows them by their real paths, and the copies must lie as they do beside the first named source. */
+    private void addUsedSources(ClassPath classes) {
+        for (Path used : classes.compiledSources()) {
+            if (!classes.sources().contains(used)) {
+                Path fromFirst = classes.sources().get(0).relativize(used);
+                inputs.addAs(
+                        used, console.resolve(Path.of(classes.entries().get(0))).resolve(fromFirst));
+            }
+        }
+    }
+
+    private void set(String setting) {
+        with("--set", List.of(setting));
+    }
+
+    private String path(Path file) {
+        String path = inputs.relative(file);
+        // else it would be read as an option
+        return path.startsWith("-") || path.startsWith("@") ? "./" + path : path;
+    }
+
+    /** Writes it into the folder of the results. A folder of this name that has no such script is the user's, and stays. */
+    void write(Path results, String version) {
+        Path folder = results.resolve(NAME);
+        try {
+            if (Files.exists(folder) && !RepeatScript.isAt(folder.resolve(SCRIPT))) {
+                console.err()
+                        .println("note: " + folder
+                                + " is not Earshot's, so the files of the study are not copied to it");
+                return;
+            }
+            Files.createDirectories(folder);
+            Files.writeString(
+                    folder.resolve(SCRIPT), RepeatScript.text(version, remarks, inputs.workingDirectory(), arguments));
+            inputs.copyTo(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the files of the study cannot be copied to " + folder, e);
+        }
+    }
+}
