@@ -19,7 +19,8 @@ class SiblingSourcesTest {
     private static final String BODY = " { public void specify(Spec<Still> spec) {} }";
     private static final String UNUSED = "own.More is a specification that nothing uses";
 
-    private static final String GENERIC = " implements Specification<P> { public void specify(Spec<P> s) {} }";
+    private static final String SPECIFY = " void specify(Spec<P> s) { s.property(\"no\", g -> false); } ";
+    private static final String GENERIC = " implements Specification<P> { public" + SPECIFY + "}";
 
     @TempDir
     Path folder;
@@ -74,9 +75,7 @@ class SiblingSourcesTest {
     @Test
     void so_are_those_that_a_class_inherits_from_a_generic_specification() throws IOException {
         write("Still.java", text("Still", "1"));
-        write(
-                "Base.java",
-                HEAD + "abstract class Base<P> implements Specification<P> { public void specify(Spec<P> s) {} }");
+        write("Base.java", HEAD + "abstract class Base<P>" + GENERIC);
         assertExit(0, sample(folder, "Still.java"));
 
         write("More.java", "package own; class More extends Base<Still> {}");
@@ -90,7 +89,7 @@ class SiblingSourcesTest {
     @ValueSource(
             strings = {
                 "abstract class Base<V, P>" + GENERIC + "|class More extends Base<Integer, Still> {}",
-                "interface Base<P> extends Specification<P> { default void specify(Spec<P> s) {} }"
+                "interface Base<P> extends Specification<P> { default" + SPECIFY + "}"
                         + "|class More implements Base<Still> {}",
                 "abstract class Base<P>" + GENERIC
                         + "|abstract class Mid extends Base<Still> {}|class More extends Mid {}",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What counts as a use of a specification. Each case is a declaration, and after a bar a statement of the chosen claims. */
 @Tag("medium")
 class UnusedClaimsTest {
-    private static final String SPECIFY = " public void specify(Spec<Still> s) {} ";
+    private static final String TRUE = " s.property(\"yes\", g -> true); ";
+    private static final String FALSE = " s.property(\"no\", g -> false); ";
+    private static final String SPECIFY =
+            " public void specify(Spec<Still> s) { s.property(\"of \" + this, g -> true); } ";
+    private static final String BOUND = "record Bound(String name, int k) implements Specification<Still> {"
+            + " public void specify(Spec<Still> s) { s.property(name, g -> g.forAll(p -> p.x <= k)); } }";
     private static final String CLASS = "class More implements Specification<Still> {" + SPECIFY;
     private static final String SINGLETON = CLASS + "static final More ONE = new More(); ";
     private static final String ENUM = "enum More implements Specification<Still> { ONE {" + SPECIFY + "} }";
@@ -50,7 +56,13 @@ class UnusedClaimsTest {
                 CLASS + "static class Builder { More build() { return new More(); } } }|",
                 SINGLETON + "static boolean isSane() { return true; } }|More.isSane();",
                 SINGLETON + "static final Set<Integer> OK = Set.of(1); static More one() { return ONE; }"
-                        + " static boolean isSane() { return OK.contains(1); } }|More.isSane();"
+                        + " static boolean isSane() { return OK.contains(1); } }|More.isSane();",
+                SINGLETON + "static final StateClaim<Still> AGREE = Consensus.agreement();"
+                        + " static boolean isSane() { return true; } }|spec.property(\"sane\", g -> More.isSane());",
+                "enum More implements Specification<Still> { ONE; static final StateClaim<Still> OK = g -> true;"
+                        + SPECIFY + "}|spec.property(\"ok\", More.OK);",
+                "enum More implements Specification<Still> { ONE; static void addTo(Spec<Still> s) {" + TRUE + "}"
+                        + " public void specify(Spec<Still> s) { addTo(s);" + FALSE + "} }|More.addTo(spec);"
             })
     void a_specification_that_only_makes_itself_is_unused(String example) throws IOException {
         assertUnused("own.More", withClass(example));
@@ -79,22 +91,92 @@ class UnusedClaimsTest {
         assertExit(0, withClass(example));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "enum More implements Specification<Still> { ONE; static void addTo(Spec<Still> s) {" + TRUE + "}"
+                        + " public void specify(Spec<Still> s) { addTo(s); } }|More.addTo(spec);",
+                "class Base<P> implements Specification<P> { public void specify(Spec<P> s) {" + TRUE + "} }"
+                        + " class More extends Base<Still> {}|new Base<Still>().specify(spec);"
+            })
+    void one_whose_claims_are_all_stated_is_accepted(String example) throws IOException {
+        assertExit(0, withClass(example));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                SINGLETON + "} class Kit { static Object offer() { return More.ONE; } }|",
+                SINGLETON + "static void check() { dev.earshot.specs.lockstep.Protocol.of(Still::new, ONE); } }"
+                        + " class Kit { static void run() { More.check(); } }|"
+            })
+    void one_that_may_be_checked_on_its_own_is_accepted(String example) throws IOException {
+        assertExit(0, withClass(example));
+    }
+
+    /** The chosen claims can be extended, and have a second constructor. */
+    private Ran besideOpenClaims(String member) throws IOException {
+        StillSource.write(
+                folder.resolve("Still.java"),
+                StillSource.text("Still", "1")
+                        .replace("public void specify", "Claims() {} Claims(String label) {} public void specify")
+                        .replace("static final class Claims", member + " static class Claims"));
+        return StillSource.sample(folder, "Still.java");
+    }
+
+    @Test
+    void a_factory_of_the_chosen_claims_is_accepted() throws IOException {
+        assertExit(0, besideOpenClaims("public static Claims claims() { return new Claims(); }"));
+    }
+
+    @Test
+    void a_constant_that_adds_to_the_chosen_claims_is_refused_with_the_lost_claim() throws IOException {
+        Ran ran = besideOpenClaims("static final Claims STRICT = new Claims() {"
+                + " public void specify(Spec<Still> s) { super.specify(s);" + FALSE + "} };");
+
+        StillSource.assertRefused(
+                "some claims of Still would not be checked: own.Still.STRICT is a specification that nothing uses,"
+                        + " so its claim \"no\" is not stated; call it from own.Still$Claims, or move its claims there",
+                ran);
+    }
+
+    @Test
+    void a_use_in_another_package_does_not_count() throws IOException {
+        StillSource.write(
+                folder.resolve("own/Still.java"),
+                StillSource.text("Still", "1").replace("int x;", "int x; public static final More MORE = new More();")
+                        + CLASS + "}");
+        StillSource.write(
+                folder.resolve("far/Use.java"), "package far; public class Use { Object used = own.Still.MORE; }");
+
+        assertUnused("own.Still.MORE", StillSource.sample(folder, "own/Still.java", "--classpath", "far/Use.java"));
+    }
+
     private Ran withMember(String example) throws IOException {
         String[] parts = example.split("\\|", -1);
         return sampled(
                 parts[0],
                 parts[1],
                 "interface Part extends Specification<Still> {} abstract class Base<V, P extends RoundProcess<?, ?>>"
-                        + " implements Specification<P> { public void specify(Spec<P> s) {} }"
+                        + " implements Specification<P> { public void specify(Spec<P> s) {" + TRUE + "} }"
+                        + BOUND + " final class Extra extends Base<String, Still> { boolean isStrict;"
+                        + " Extra strict() { isStrict = true; return this; }"
+                        + " public void specify(Spec<Still> s) { super.specify(s); if (isStrict)" + FALSE + "} }"
+                        + " class User { Object[] used = {new Extra(), new Bound(null, 0)}; }"
                         + " abstract class Other extends RoundProcess<Boolean, Boolean> {}");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "static final Part more = s -> {};|",
+                "static final Part more = s -> {" + FALSE + "};|",
+                "Part more() { return s -> {" + FALSE + "}; }|",
+                "static final Part more = s -> s.termination(\"ends\");|",
+                "static final Extra more = new Extra().strict();|new Extra().specify(spec);",
+                "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
+                "static final Specification<? super Still> more = (Specification<Still>) s -> {" + FALSE + "};|",
                 "static final Base<String, Still> more = new Base<>() {};|",
-                "static class Kit { static Part more() { return s -> {}; } }|"
+                "static class Kit { static Part more() { return s -> {" + FALSE + "}; } }|"
             })
     void a_member_of_a_subtype_of_specification_must_be_used(String example) throws IOException {
         assertUnused(".more", withMember(example));
@@ -103,7 +185,13 @@ class UnusedClaimsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "static final Part more = s -> {};|more.specify(spec);",
+                "static final Part more = s -> {" + TRUE + "};|more.specify(spec);",
+                "static final Extra more = new Extra();|new Extra().specify(spec);",
+                "public static Extra more() { return new Extra(); }"
+                        + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",
+                "static final Bound more = new Bound(\"other\", 1);|new Bound(\"low\", 1).specify(spec);",
+                "static Bound more(int k) { return new Bound(\"low\", k); }|new Bound(\"low\", 1).specify(spec);",
+                "static Part more() { throw new IllegalStateException(); }|",
                 "static final Base<Still, Other> more = new Base<>() {};|",
                 "static final Claims CLAIMS = new Claims();|",
                 "static class Kit { enum More implements Specification<Still> { A, B;" + SPECIFY + "} }"

@@ -155,7 +155,7 @@ public final class Protocols {
      */
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
         Protocol<?> protocol = linked(type, () -> Protocol.of(type, parameters));
-        UnreferencedSpecFinder.refuse(type, protocol.spec());
+        UnreferencedSpecFinder.refuse(type, protocol.rounds(), protocol.spec());
         return protocol;
     }
 

@@ -28,7 +28,7 @@ public final class ClaimMessages {
     public static Optional<String> slip(Protocol<?> protocol) {
         return unused(protocol).slips().stream()
                 .findFirst()
-                .or(() -> UnreferencedSpecFinder.slips(protocol.type(), protocol.spec()).stream()
+                .or(() -> UnreferencedSpecFinder.slips(protocol.type(), protocol.rounds(), protocol.spec()).stream()
                         .findFirst());
     }
 

@@ -1,10 +1,8 @@
 package dev.earshot.specs.loading;
 
-import dev.earshot.specs.loading.MethodUses.Use;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -12,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,25 +23,18 @@ public final class ConstantPool {
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
-    private static final int METHOD_HANDLE = 15;
     private static final int UTF8 = 1;
     private static final byte LDC = 0x12;
     private static final byte LDC_W = 0x13;
     private static final byte INVOKESTATIC = (byte) 0xb8;
     private static final byte GETSTATIC = (byte) 0xb2;
     private static final byte GETFIELD = (byte) 0xb4;
-    private static final byte PUTSTATIC = (byte) 0xb3;
-    private static final byte PUTFIELD = (byte) 0xb5;
-    private static final byte INVOKEDYNAMIC = (byte) 0xba;
 
     private final String[] texts;
     private final int[] classes;
     private final int[] strings;
     private final Set<Integer> used = new HashSet<>();
     private final List<Reference> references = new ArrayList<>();
-    /** The indices of the references that method handles have, as for a lambda or {@code More::new}. */
-    private final Set<Integer> handled = new HashSet<>();
-
     private final int[] memberNames;
     private final String own;
     private final String superclass;
@@ -76,9 +68,6 @@ public final class ConstantPool {
             } else if (tag == NAME_AND_TYPE) {
                 memberNames[i] = in.readUnsignedShort();
                 in.skipBytes(2);
-            } else if (tag == METHOD_HANDLE) {
-                in.skipBytes(1);
-                handled.add(in.readUnsignedShort());
             } else {
                 in.skipBytes(size(tag));
                 // a long or a double takes two places
@@ -150,60 +139,15 @@ public final class ConstantPool {
     private static void skipMembers(DataInputStream in) throws IOException {
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             in.skipBytes(6);
-            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                in.skipBytes(2);
-                in.skipBytes(in.readInt());
-            }
+            skipAttributes(in);
         }
     }
 
-    /** The methods (4.6); none if their table is cut short, since no such class can be loaded. */
-    List<MethodUses> methods() {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
-        List<MethodUses> methods = new ArrayList<>();
-        try {
-            skipMembers(in);
-            for (int left = in.readUnsignedShort(); left > 0; left--) {
-                boolean isStatic = Modifier.isStatic(in.readUnsignedShort());
-                String name = texts[in.readUnsignedShort()];
-                in.skipBytes(2);
-                int start = members.length - in.available();
-                boolean isAnnotated = false;
-                for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                    isAnnotated |= "RuntimeVisibleAnnotations".equals(texts[in.readUnsignedShort()]);
-                    in.skipBytes(in.readInt());
-                }
-                methods.add(new MethodUses(name, isStatic, isAnnotated, uses(start, members.length - in.available())));
-            }
-        } catch (IOException e) {
-            return List.of();
+    private static void skipAttributes(DataInputStream in) throws IOException {
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            in.skipBytes(2);
+            in.skipBytes(in.readInt());
         }
-        return methods;
-    }
-
-    /** Looks for the bytes of instructions without decoding the code, so it misses no use. A dynamic call may use any handle. */
-    private Set<Use> uses(int start, int stop) {
-        Set<Use> uses = new LinkedHashSet<>();
-        for (int at = start; at + 2 < stop; at++) {
-            byte opcode = members[at];
-            int index = opcode == LDC ? Byte.toUnsignedInt(members[at + 1]) : indexAt(at + 1);
-            if ((opcode == LDC || opcode == LDC_W) && index < classes.length && classes[index] > 0) {
-                uses.add(new Use(Use.Kind.LITERAL, texts[classes[index]].replace('/', '.'), ""));
-            } else if (opcode >= GETSTATIC && opcode <= INVOKEDYNAMIC) {
-                references.stream()
-                        .filter(it -> opcode == INVOKEDYNAMIC ? handled.contains(it.index()) : it.index() == index)
-                        .forEach(it -> uses.add(use(it, opcode)));
-            }
-        }
-        return uses;
-    }
-
-    private Use use(Reference reference, byte opcode) {
-        Use.Kind access = opcode == PUTSTATIC || opcode == PUTFIELD ? Use.Kind.WRITE : Use.Kind.READ;
-        return new Use(
-                reference.isField() ? access : Use.Kind.CALL,
-                ownerOf(reference),
-                texts[memberNames[reference.nameAndType()]]);
     }
 
     /** The superclass; empty for {@code Object}. */
@@ -232,7 +176,8 @@ public final class ConstantPool {
     /** The binary names of the classes in which it calls a method, or may read a field, of this name. */
     Stream<String> owners(String member) {
         return references.stream()
-                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]]) && (!it.isField() || mayRead(it)))
+                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]])
+                        && (!it.isField() || mayRead(it, 0, members.length)))
                 .map(this::ownerOf);
     }
 
@@ -240,9 +185,29 @@ public final class ConstantPool {
         return texts[classes[reference.owner()]].replace('/', '.');
     }
 
+    /** Whether a method that passes the test, by its name and descriptor, may read a field of this name. */
+    boolean mayRead(String field, BiPredicate<String, String> isReader) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        skipMembers(in);
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            in.skipBytes(2);
+            boolean counts = isReader.test(texts[in.readUnsignedShort()], texts[in.readUnsignedShort()]);
+            int start = members.length - in.available();
+            skipAttributes(in);
+            int stop = members.length - in.available();
+            if (counts
+                    && references.stream()
+                            .anyMatch(it ->
+                                    field.equals(texts[memberNames[it.nameAndType()]]) && mayRead(it, start, stop))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Looks for the bytes of the instruction without decoding the code, so it misses no read. */
-    private boolean mayRead(Reference field) {
-        for (int i = 0; i + 2 < members.length; i++) {
+    private boolean mayRead(Reference field, int start, int stop) {
+        for (int i = start; i + 2 < stop; i++) {
             if ((members[i] == GETSTATIC || members[i] == GETFIELD)
                     && members[i + 1] == (byte) (field.index() >> 8)
                     && members[i + 2] == (byte) field.index()) {
@@ -340,6 +305,7 @@ public final class ConstantPool {
         return switch (tag) {
             case 5, 6 -> 8;
             case 3, 4, 17, 18 -> 4;
+            case 15 -> 3;
             default -> 2;
         };
     }

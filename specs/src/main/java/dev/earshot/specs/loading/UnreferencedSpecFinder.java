@@ -23,22 +23,31 @@ import java.util.zip.ZipFile;
 /**
  * Finds the specifications of a class that nothing uses: its constants and methods, and the classes in the same package
  * and the same folder or jar. One that any class there uses may be meant for {@code Protocol.of}.
+ *
+ * <p>A plain declaration that no code refers to is unused. Any other that no code takes is {@linkplain SpecificationTrial run},
+ * and is unused only if it states a claim that the algorithm lacks.
  */
 public final class UnreferencedSpecFinder {
     private static final String SUFFIX = ".class";
 
     /** A sweep makes thousands of protocols of one class. */
-    private static final ClassValue<List<String>> FOUND = new ClassValue<>() {
+    private static final ClassValue<Found> FOUND = new ClassValue<>() {
         @Override
-        protected List<String> computeValue(Class<?> process) {
-            return ClassOrigin.isOfCatalogue(process) ? List.of() : new UnreferencedSpecFinder(process).search();
+        protected Found computeValue(Class<?> process) {
+            return ClassOrigin.isOfCatalogue(process)
+                    ? new Found(List.of(), Map.of())
+                    : new UnreferencedSpecFinder(process).search();
         }
     };
+
+    /** The names of the unused specifications, and of those that a trial decides. */
+    private record Found(List<String> unused, Map<String, SpecificationTrial> trials) {}
 
     private final Class<?> process;
     private final List<Class<?>> subjects = new ArrayList<>();
     private final Map<String, ConstantPool> pools = new TreeMap<>();
     private final List<String> found = new ArrayList<>();
+    private final Map<String, SpecificationTrial> trials = new TreeMap<>();
 
     private UnreferencedSpecFinder(Class<?> process) {
         this.process = process;
@@ -56,14 +65,21 @@ public final class UnreferencedSpecFinder {
     }
 
     /** For each of them: what is wrong with it, and what to do. */
-    public static List<String> slips(Class<?> process, Spec<?> stated) {
-        return FOUND.get(process).stream()
-                .filter(name -> !UnusedSpecifications.hasStated(name, stated))
-                .map(name -> name + " is a specification that nothing uses; " + UnusedSpecifications.remedy(process))
+    public static List<String> slips(Class<?> process, List<Class<?>> rounds, Spec<?> stated) {
+        Found found = FOUND.get(process);
+        Map<String, String> losses = new TreeMap<>();
+        found.trials()
+                .forEach((name, trial) -> trial.unstatedClaim(rounds, stated)
+                        .ifPresent(claim -> losses.put(name, ", so its claim \"" + claim + "\" is not stated")));
+        found.unused().forEach(name -> losses.put(name, ""));
+        return losses.entrySet().stream()
+                .filter(it -> !UnusedSpecifications.hasStated(it.getKey(), stated))
+                .map(it -> it.getKey() + " is a specification that nothing uses" + it.getValue() + "; "
+                        + UnusedSpecifications.remedy(process))
                 .toList();
     }
 
-    private List<String> search() {
+    private Found search() {
         subjects.forEach(subject -> ClassOrigin.location(subject).ifPresent(place -> read(place, subject)));
         List<String> candidates = pools.entrySet().stream()
                 .filter(it -> subjects.stream().anyMatch(subject -> maySpecify(it.getValue(), subject)))
@@ -73,7 +89,7 @@ public final class UnreferencedSpecFinder {
         candidates.forEach(this::examine);
         pools.keySet().forEach(this::examineHeir);
         pools.keySet().forEach(this::examineMembers);
-        return found.stream().distinct().sorted().toList();
+        return new Found(List.copyOf(found), trials);
     }
 
     /** Whether a signature has the subject as the argument of a specification, or as a bound. */
@@ -89,8 +105,8 @@ public final class UnreferencedSpecFinder {
      *
      * @throws ProtocolException naming it
      */
-    public static void refuse(Class<?> process, Spec<?> stated) {
-        UnusedSpecifications.refuse(process, stated, slips(process, stated));
+    public static void refuse(Class<?> process, List<Class<?>> rounds, Spec<?> stated) {
+        UnusedSpecifications.refuse(process, stated, slips(process, rounds, stated));
     }
 
     private void examine(String name) {
@@ -110,33 +126,32 @@ public final class UnreferencedSpecFinder {
             Class<?> type = Class.forName(name, false, process.getClassLoader());
             if (subjects.stream().anyMatch(subject -> isPartOf(type, subject))) {
                 Stream.of(type.getDeclaredFields())
-                        .filter(field -> mayHideClaims(field, field.getType())
+                        .filter(field -> holdsSpecification(field, field.getType())
                                 && SpecifiedType.of(field.getGenericType()).isAssignableFrom(process))
-                        .forEach(this::addIfUnused);
+                        .forEach(field -> addIfUnused(field, field.getType() == Specification.class));
             }
             // a method that is inherited only offers its claims
             if (isPartOf(type, process)) {
                 Stream.of(type.getDeclaredMethods())
                         .filter(method -> hasClaims(method) && !isForOthers(method))
-                        .forEach(this::addIfUnused);
+                        .forEach(method -> addIfUnused(method, isPlain(method)));
             }
         } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
             // left over from an earlier compilation
         }
     }
 
-    /** A concrete class specifies what its supertypes resolve to, although its own file may name neither that nor {@code Spec}. */
+    /** A class specifies what its supertypes resolve to, although its own file may name neither that nor {@code Spec}. */
     private void examineHeir(String name) {
         try {
             Class<?> type = Class.forName(name, false, process.getClassLoader());
-            // an enum whose constants have bodies may be abstract
-            if ((type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
+            if (!found.contains(name)
                     && !type.isAnonymousClass()
                     && Specification.class.isAssignableFrom(type)
                     && subjects.contains(SpecifiedType.of(type))
                     && !hasOwner(type)
-                    && !isCalled(type)) {
-                found.add(name);
+                    && !InstanceAccess.isTaken(type, pools)) {
+                trials.put(name, SpecificationTrial.of(type));
             }
         } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
             // left over from an earlier compilation
@@ -150,32 +165,27 @@ public final class UnreferencedSpecFinder {
     }
 
     private boolean hasClaims(Method method) {
-        return Stream.concat(
-                        Stream.of(method.getGenericReturnType())
-                                .filter(type -> mayHideClaims(method, method.getReturnType()))
-                                .map(SpecifiedType::of),
-                        Stream.of(method.getParameters())
-                                .filter(it -> it.getType() == Spec.class)
-                                .map(Parameter::getParameterizedType)
-                                .map(UnusedSpecifications::subjectOf))
+        return takesSpec(method)
+                || (holdsSpecification(method, method.getReturnType())
+                        && subjects.contains(SpecifiedType.of(method.getGenericReturnType())));
+    }
+
+    private boolean takesSpec(Method method) {
+        return Stream.of(method.getParameters())
+                .filter(it -> it.getType() == Spec.class)
+                .map(Parameter::getParameterizedType)
+                .map(UnusedSpecifications::subjectOf)
                 .anyMatch(subjects::contains);
     }
 
-    /**
-     * Whether a member of this type is a specification in its own right. A class's own instances, such as the constants of an
-     * enum, are judged with that class. One more instance of a class that is used adds no claims, unless it has other arguments.
-     */
-    private boolean mayHideClaims(Member member, Class<?> type) {
-        if (member.isSynthetic()
-                || !Specification.class.isAssignableFrom(type)
-                || RoundProcess.class.isAssignableFrom(type)
-                || isPartOf(member.getDeclaringClass(), type)) {
-            return false;
-        }
-        boolean isUsed = SpecificationLookup.all(process).contains(type)
-                || pools.values().stream().anyMatch(pool -> pool.refersTo(type, UnusedSpecifications.SPECIFY));
-        boolean hasArguments = Stream.of(type.getDeclaredConstructors()).anyMatch(it -> it.getParameterCount() > 0);
-        return !isUsed || (!type.isEnum() && (Modifier.isAbstract(type.getModifiers()) || hasArguments));
+    private boolean isPlain(Method method) {
+        return method.getReturnType() == Specification.class || takesSpec(method);
+    }
+
+    private static boolean holdsSpecification(Member member, Class<?> type) {
+        return !member.isSynthetic()
+                && Specification.class.isAssignableFrom(type)
+                && !RoundProcess.class.isAssignableFrom(type);
     }
 
     /** Whether it is for the compiler, Earshot or a subclass to call. */
@@ -185,14 +195,23 @@ public final class UnreferencedSpecFinder {
                 || Modifier.isProtected(method.getModifiers());
     }
 
-    /** A use may name a subtype that inherits the member, or a supertype whose method it overrides. */
-    private void addIfUnused(Member member) {
+    /**
+     * A use may name a subtype that inherits the member, or a supertype whose method it overrides.
+     *
+     * @param isPlain whether it is declared with {@code Specification} or {@code Spec} itself, and not with a subtype
+     */
+    private void addIfUnused(Member member, boolean isPlain) {
         Class<?> type = member.getDeclaringClass();
         if (pools.values().stream()
                 .flatMap(pool -> pool.owners(member.getName()))
                 .flatMap(owner -> UnusedSpecifications.load(owner, process).stream())
                 .noneMatch(owner -> type.isAssignableFrom(owner) || owner.isAssignableFrom(type))) {
-            found.add(type.getName() + "." + member.getName());
+            String name = type.getName() + "." + member.getName();
+            if (isPlain) {
+                found.add(name);
+            } else if (!(member instanceof Method method && method.getParameterCount() > 0)) {
+                trials.put(name, SpecificationTrial.of(member));
+            }
         }
     }
 
@@ -206,14 +225,13 @@ public final class UnreferencedSpecFinder {
                 || (outer != null && hasOwner(outer));
     }
 
-    /** A class that makes its own instance counts if other code can get or run that instance. */
+    /** A class that makes its own instance counts if another class uses it. */
     private boolean isCalled(Class<?> type) {
         String name = type.getName();
         return pools.values().stream().anyMatch(pool -> UnusedSpecifications.calls(pool, type))
                 && pools.entrySet().stream()
                         .anyMatch(it -> !it.getKey().equals(name)
-                                && it.getValue().owners().anyMatch(name::equals))
-                && InstanceReach.isReached(type, pools);
+                                && it.getValue().owners().anyMatch(name::equals));
     }
 
     private void read(Path place, Class<?> subject) {

@@ -166,7 +166,7 @@ public final class UnusedSpecifications {
                 || (!RoundProcess.class.isAssignableFrom(type) && caller.refersTo(type, "<init>"));
     }
 
-    private static Optional<ConstantPool> poolOf(Class<?> type) {
+    static Optional<ConstantPool> poolOf(Class<?> type) {
         try (InputStream in = type.getResourceAsStream("/" + ClassPathLoader.fileOf(type.getName()))) {
             return in == null ? Optional.empty() : Optional.of(ConstantPool.of(in.readAllBytes()));
         } catch (IOException e) {

@@ -84,14 +84,14 @@ public final class Earshot {
     public static Verification verify(ProtocolVerifier verifier, Class<?> type) {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
-        UnreferencedSpecFinder.refuse(type, protocol.spec());
+        UnreferencedSpecFinder.refuse(type, protocol.rounds(), protocol.spec());
         return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
-        UnreferencedSpecFinder.refuse(protocol.type(), protocol.spec());
+        UnreferencedSpecFinder.refuse(protocol.type(), protocol.rounds(), protocol.spec());
         return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 
