@@ -30,7 +30,7 @@ final class SidelinedMembers {
                 && context.recovery() == RuntimeRule.FLOW_CONTROL
                 && context.suspicion.horizon > 0
                 && !context.protocol.isAltered()
-                && ConsensusOnInputs.isClaimedBy(context.protocol.spec());
+                && ConsensusOnInputs.isClaimedBy(context.protocol, context.n);
     }
 
     /** Another instance begins. */

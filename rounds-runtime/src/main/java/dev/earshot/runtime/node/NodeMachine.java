@@ -132,7 +132,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (context.rules().has(RuntimeRule.SIDELINE) && context.sidelining() == null) {
             notices.warn(
                     "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
-                            + " agreement, Consensus.validity and a termination without from(…)");
+                            + " agreement, Consensus.validity and a termination without from(…) whose goal is"
+                            + " Consensus.allDecided() or someDecided() and whose good rounds can come in a later phase");
         }
         this.invariants = new NodeAssertions(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);

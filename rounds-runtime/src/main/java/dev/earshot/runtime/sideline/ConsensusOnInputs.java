@@ -2,6 +2,7 @@ package dev.earshot.runtime.sideline;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.lockstep.Protocol;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 
@@ -14,15 +15,16 @@ import java.lang.reflect.Method;
 public final class ConsensusOnInputs {
     private ConsensusOnInputs() {}
 
-    /** Whether the specification claims agreement, a termination without {@code from}, and {@link Consensus#validity}. */
-    public static boolean isClaimedBy(Spec<?> spec) {
+    /** Whether the protocol claims agreement, {@link Consensus#validity}, and a {@link LaterDecision} in a group of n. */
+    public static boolean isClaimedBy(Protocol<?> protocol, int n) {
+        Spec<?> spec = protocol.spec();
         return spec.agreesOnOutput()
-                && spec.terminations().stream().anyMatch(it -> it.start().isEmpty())
                 && spec.claims().stream()
                         .anyMatch(claim -> claim instanceof Spec.Claim.OfPair<?> pair
                                 && (pair.kind() == Spec.Claim.Kind.INVARIANT || pair.kind() == Spec.Claim.Kind.PROPERTY)
                                 && pair.after().isEmpty()
-                                && isValidity(pair.claim()));
+                                && isValidity(pair.claim()))
+                && LaterDecision.isClaimedBy(protocol, n);
     }
 
     /** The name of a claim is the author's, and says nothing. Its serialised form names the method that has made it. */

@@ -7,6 +7,10 @@ import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -73,7 +77,25 @@ class SidelinedNodeTest {
                 .count();
     }
 
+    /** The rule needs a termination whose goal is one of {@link Consensus}. */
+    private static Protocol<ToyLastVoting<Integer>> decidingInAnyPhase() {
+        Protocol<ToyLastVoting<Integer>> toy = Protocol.of(ToyLastVoting<Integer>::new);
+        return toy.withClaims(spec -> {
+            spec.include(toy.spec(), any -> true);
+            spec.termination("a phase without loss decides")
+                    .when(PerRound.complete())
+                    .then()
+                    .when(PerRound.complete())
+                    .then()
+                    .when(PerRound.complete())
+                    .then()
+                    .when(PerRound.complete())
+                    .then("all have an output", Consensus.allDecided());
+        });
+    }
+
     private void start(RoundPolicy ofFirst, int wireOfFirst) {
+        group.blueprint = new GroupDefinition<>("test", 3, 2, decidingInAnyPhase(), Integer.class, false);
         group.mostInstances = 64;
         group.policy = ofFirst;
         group.open(wireOfFirst, 0);

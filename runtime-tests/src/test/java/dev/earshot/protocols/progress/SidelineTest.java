@@ -18,6 +18,7 @@ import dev.earshot.runtime.sideline.ConsensusOnInputs;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.EnumSet;
 import java.util.Map;
@@ -81,6 +82,17 @@ class SidelineTest {
         "Paxos, true",
         "OneThirdRule, true",
         "ShortLastVoting, true",
+        "Ate, true",
+        "UniformVoting, true",
+        "CoordUniformVoting, true",
+        "SimplifiedCoordUniformVoting, true",
+        "ChandraToueg, true",
+        "NewAlgorithm, true",
+        "OneStepLastVoting, true",
+        "OneStepPaxos, true",
+        "Ute, true",
+        "ViewChange, true",
+        "MultiLastVoting, false",
         "ConsensusCommit, false",
         "TwoPhaseCommit, false",
         "ThreePhaseCommit, false",
@@ -90,7 +102,7 @@ class SidelineTest {
     })
     void only_consensus_on_inputs_may_do_without_a_member(String algorithm, boolean may) {
         assertThat(ConsensusOnInputs.isClaimedBy(
-                        Catalog.find(algorithm).orElseThrow().load(5, Map.of()).spec()))
+                        Catalog.find(algorithm).orElseThrow().load(5, Map.of()), 5))
                 .isEqualTo(may);
     }
 
@@ -106,7 +118,35 @@ class SidelineTest {
                     .then("all have decided", Consensus.allDecided());
         });
 
-        assertThat(ConsensusOnInputs.isClaimedBy(oneBallot.spec())).isFalse();
+        assertThat(ConsensusOnInputs.isClaimedBy(oneBallot, 5)).isFalse();
+    }
+
+    @Test
+    void nor_may_one_whose_goal_is_no_decision() {
+        assertThat(maySideline(g -> true, Consensus.allDecided())).isTrue();
+        assertThat(maySideline(g -> true, Consensus.someDecided())).isTrue();
+        assertThat(maySideline(g -> true, g -> g.forAll(p -> p.round() > 0))).isFalse();
+    }
+
+    @Test
+    void nor_one_whose_good_rounds_can_only_come_at_first() {
+        assertThat(maySideline(g -> g.phase() == 0, Consensus.allDecided())).isFalse();
+        assertThat(maySideline(g -> g.forAll(p -> p.phase() < 2), Consensus.allDecided()))
+                .isFalse();
+    }
+
+    private static boolean maySideline(
+            StateClaim<LastVoting<Integer>> condition, StateClaim<LastVoting<Integer>> goal) {
+        Protocol<LastVoting<Integer>> protocol = Protocol.of(LastVoting<Integer>::new, spec -> {
+            Consensus.claim(spec, p -> 0);
+            spec.termination("ends")
+                    .when("good", condition)
+                    .then()
+                    .then()
+                    .then()
+                    .then("goal", goal);
+        });
+        return ConsensusOnInputs.isClaimedBy(protocol, 5);
     }
 
     @ParameterizedTest
