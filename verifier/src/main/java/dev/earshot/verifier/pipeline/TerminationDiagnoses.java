@@ -73,7 +73,7 @@ final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
                 && findings.times().isPresent()
                 && !ProtocolStructure.whole(context.protocol).isSequence()
                 && !context.scheduler.isCancelled();
-        return findings.diagnosis(isTried ? trial(phases.name(), findings) : new Trial.None());
+        return findings.diagnosis(isTried ? trial(context.protocol, phases, findings, verifier) : new Trial.None());
     }
 
     private void search(TerminationFindings findings) {
@@ -91,18 +91,29 @@ final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private Trial trial(String termination, TerminationFindings findings) {
-        Protocol<P> stated = context.protocol;
+    /** A run that breaks the claim of an earlier good round says nothing of the goal, so the trial goes on without that claim. */
+    static <P extends RoundProcess<?, ?>> Trial trial(
+            Protocol<P> stated,
+            GoodPhases<P> phases,
+            TerminationFindings findings,
+            BiFunction<Protocol<P>, String, Optional<Verdict>> verifier) {
+        List<String> dropped = findings.falseClaims();
         Protocol<P> edited = stated.withClaims(spec -> {
             spec.include(stated.spec(), any -> true);
-            spec.restate(termination, findings.times().orElseThrow(), findings.falseClaims());
+            spec.restate(phases.name(), findings.times().orElseThrow(), dropped);
         });
-        Verdict verdict = verifier.apply(edited, termination).orElse(null);
+        Verdict verdict = verifier.apply(edited, phases.name()).orElse(null);
         if (verdict instanceof Verdict.Proved proved) {
             return new Trial.Proved("for " + proved.reach());
         }
-        return verdict instanceof Verdict.Refuted refuted
-                ? new Trial.Refuted(refuted.trace().schedule().n())
-                : new Trial.Open();
+        if (!(verdict instanceof Verdict.Refuted refuted)) {
+            return new Trial.Open();
+        }
+        String broken = refuted.trace().violation().orElseThrow().claim();
+        if (broken.equals(phases.nameOf(phases.links().get(phases.links().size() - 1)))) {
+            return new Trial.Refuted(refuted.trace().schedule().n());
+        }
+        findings.addFalseClaim(broken);
+        return findings.falseClaims().equals(dropped) ? new Trial.Open() : trial(stated, phases, findings, verifier);
     }
 }

@@ -31,6 +31,8 @@ class GoodRoundAnswersTest {
     private static final String COORDINATOR_IS_HEARD = "when(PerRound.coordinatorHeardByAll(p -> p.coord()))";
     private static final String COMPLETE_IF_ODD =
             "when(\"complete if odd\", g -> g.forAll(p -> p.t == 0 || g.heardCount(p) == g.n()))";
+    private static final String ONE_HEARS_ALL =
+            ends("when(\"one hears all\", g -> g.exists(p -> g.heardCount(p) == g.n()))");
 
     private static Map<String, Protocol<?>> protocols;
 
@@ -45,6 +47,13 @@ class GoodRoundAnswersTest {
     private static String whenFresh(String goal) {
         return "spec.termination(\"ends\").from(\"fresh\", g -> g.forAll(p -> p.t == 0)).then(\"done\", g -> g.forAll(p -> "
                 + goal + "));";
+    }
+
+    /** One process needs the good rounds once, and a larger group three times. The claim is made of the one process. */
+    private static String withEarlyClaim(String claim) {
+        return "spec.termination(\"ends\").from(\"fresh\", g -> g.forAll(p -> p.t == 0))"
+                + ".then(\"early\", g -> g.n() > 1 || g.forAll(p -> " + claim + "))"
+                + ".then(\"done\", g -> g.forAll(p -> p.t >= (g.n() == 1 ? 2 : 6)));";
     }
 
     private static Sketch sketch(String name, String update, String claims) {
@@ -164,6 +173,14 @@ class GoodRoundAnswersTest {
                                 "slow or needs a pair",
                                 "if (n() == 1 ? t == 1 : " + HAS_PAIR + ") decide(0); t = 1;",
                                 WHEN_COMPLETE),
+                        sketch("warms up", "if (t == 1 && " + HAS_PAIR + ") decide(0); t = 1;", WHEN_COMPLETE),
+                        sketch("one hears a pair", "if (" + HAS_PAIR + ") decide(0);", ONE_HEARS_ALL),
+                        sketch("false later", "if (t < 6) t++;", withEarlyClaim("p.t < 2")),
+                        sketch("false at first", "if (t < 6) t++;", withEarlyClaim("p.t > 2")),
+                        sketch(
+                                "needs a loss",
+                                "if (!in.isComplete()) decide(0);",
+                                ends("when(\"silence\", g -> g.forAll(p -> g.heardCount(p) == 0))")),
                         sketch(
                                 "too strong",
                                 leads,
@@ -209,7 +226,8 @@ class GoodRoundAnswersTest {
         assertThat(answer("endless").evidence())
                 .singleElement()
                 .asString()
-                .startsWith("for n=2, a run misses the goal for 200 phases, but no state comes back");
+                .startsWith(
+                        "for n=2 with 2 input values, a run misses the goal for 200 phases, but no state comes back");
     }
 
     @Test
@@ -243,7 +261,7 @@ class GoodRoundAnswersTest {
         assertThat(answer.evidence())
                 .contains(
                         "the good rounds can be met although no live process hears p1; without a crash, a stable network"
-                                + " suffices in this group");
+                                + " suffices in this group with 2 input values");
     }
 
     @Test
@@ -259,7 +277,8 @@ class GoodRoundAnswersTest {
     @Test
     void nor_has_one_that_is_gone_after_the_stated_number() {
         assertThat(answer("toggles").evidence())
-                .containsExactly("for n=2, the goal can hold, and be false again after further good rounds");
+                .containsExactly(
+                        "for n=2 with 2 input values, the goal can hold, and be false again after further good rounds");
     }
 
     @Test
@@ -318,7 +337,7 @@ class GoodRoundAnswersTest {
     void an_answer_says_which_crashes_were_searched() {
         assertThat(answer("turns").evidence())
                 .endsWith(
-                        "once all processes hear each other and coordinate in turn, they reach the goal from every reachable state for n=2",
+                        "once all processes hear each other and coordinate in turn, they reach the goal from every reachable state for n=2 with 2 input values",
                         "no crash was searched");
         assertThat(answer("listener").evidence())
                 .endsWith("only crashes that the assumptions and the good rounds tolerate were searched");
@@ -327,13 +346,14 @@ class GoodRoundAnswersTest {
     @Test
     void an_answer_names_the_states_to_which_the_claim_restricts_it() {
         assertThat(answer("from").evidence())
-                .contains("2 times suffice from every reachable state where \"zero\" holds for n=2");
+                .contains(
+                        "2 times suffice from every reachable state where \"zero\" holds for n=2 with 2 input values");
         assertThat(answer("stuck").evidence())
                 .contains(
-                        "once the live processes hear each other and coordinate in turn, they reach the goal from every reachable state where \"free\" holds for n=2");
+                        "once the live processes hear each other and coordinate in turn, they reach the goal from every reachable state where \"free\" holds for n=2 with 2 input values");
         assertThat(answer("stuck or waits").evidence())
                 .contains(
-                        "the good rounds can be met although no live process hears p1; without a crash, a stable network suffices in this group, starting from \"free\"");
+                        "the good rounds can be met although no live process hears p1; without a crash, a stable network suffices in this group with 2 input values, starting from \"free\"");
     }
 
     @Test
@@ -366,9 +386,10 @@ class GoodRoundAnswersTest {
 
         assertThat(answer.answer()).isEqualTo(Answer.UNDECIDED);
         assertThat(answer.evidence())
-                .containsExactly("for n=1, the goal can hold, and be false again after further good rounds");
+                .containsExactly(
+                        "for n=1 with 2 input values, the goal can hold, and be false again after further good rounds");
         assertThat(answer("stays at the mark", 1, 2, 3).headline())
-                .isEqualTo("for n=1 to 3, the good rounds suffice if they come 3 times");
+                .isEqualTo("for n=1 to 3 with 2 input values, the good rounds suffice if they come 3 times");
     }
 
     @Test
@@ -380,7 +401,7 @@ class GoodRoundAnswersTest {
                 Sketch.among(1).withBudget(new ExplorationOptions.Budget(1, 1, Optional.empty())));
 
         assertThat(findings.diagnosis(new Trial.None()).headline())
-                .isEqualTo("for n=2, the good rounds suffice if they come 2 times");
+                .isEqualTo("for n=2 with 2 input values, the good rounds suffice if they come 2 times");
     }
 
     @ParameterizedTest
@@ -397,6 +418,49 @@ class GoodRoundAnswersTest {
         assertThat(answer.evidence())
                 .containsExactly("for n=3, the search has missed the refuting run, so it may miss others too");
         assertThat(findings.diagnosis(new Trial.Proved("for all n")).times()).hasValue(2);
+    }
+
+    @Test
+    void a_number_that_no_proof_backs_names_the_input_values_that_were_tried() {
+        TerminationFindings findings = findings("warms up", 1, 2, 3);
+
+        TerminationDiagnosis answer = findings.diagnosis(new Trial.Open());
+        assertThat(answer.headline())
+                .isEqualTo("for n=1 to 3 with 2 input values, the good rounds suffice if they come 2 times");
+        assertThat(answer.evidence())
+                .contains(
+                        "2 times suffice from every reachable state for n=1 to 3 with 2 input values; that is not proved for all n");
+        assertThat(findings.diagnosis(new Trial.Proved("for all n")).headline())
+                .isEqualTo("the good rounds suffice if they come 2 times");
+    }
+
+    @Test
+    void so_does_a_stable_network_that_blocks_with_more_values() {
+        TerminationFindings findings = findings("one hears a pair", 2, 3);
+
+        assertThat(findings.diagnosis(new Trial.None()).headline())
+                .isEqualTo("the good rounds never suffice, but a stable network does for n=2, 3 with 2 input values");
+
+        findings.search(protocols.get("one hears a pair"), Sketch.among(3).withValues(3));
+
+        assertThat(findings.diagnosis(new Trial.None()).answer()).isEqualTo(Answer.BLOCKS);
+    }
+
+    @Test
+    void the_claims_on_the_way_are_judged_at_the_number_that_all_groups_need() {
+        assertThat(findings("false later", 1).falseClaims()).isEmpty();
+        assertThat(findings("false later", 1, 2).falseClaims()).containsExactly("early");
+        assertThat(findings("false at first", 1).falseClaims()).containsExactly("early");
+        assertThat(findings("false at first", 1, 2).falseClaims()).isEmpty();
+    }
+
+    @Test
+    void a_stable_network_is_searched_in_each_instance_of_a_size_even_if_its_good_rounds_suffice() {
+        TerminationFindings findings = findings("needs a loss", 2);
+
+        findings.search(protocols.get("one hears a pair"), Sketch.among(2));
+
+        assertThat(findings.diagnosis(new Trial.None()).answer()).isEqualTo(Answer.BLOCKS);
     }
 
     @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ClaimAccounting;
@@ -14,9 +16,15 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.answer.Exploration;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.explore.termination.TerminationFindings;
+import dev.earshot.verifier.explore.termination.Trial;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +73,47 @@ class TerminationDiagnosesTest {
         boolean needsThird() {
             return n() > 5;
         }
+    }
+
+    /** Counts its first four rounds. */
+    static final class Counter extends DecidingProcess<Integer, Integer> {
+        int t;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Count());
+        }
+
+        final class Count extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(1);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (t < 4) {
+                    t++;
+                }
+            }
+        }
+    }
+
+    private static Protocol<Counter> counting(StateClaim<Counter> early, StateClaim<Counter> goal, int times) {
+        return Protocol.of(
+                Counter::new,
+                spec -> spec.termination("ends")
+                        .from("fresh", g -> g.forAll(p -> p.t == 0))
+                        .then("early", early)
+                        .then("done", goal)
+                        .times(times));
+    }
+
+    private static TerminationDiagnosis answer(Protocol<?> protocol) {
+        return ClaimAccounting.terminations(verified(protocol)).get(0);
     }
 
     private static <P extends Cautious> Protocol<P> claiming(Supplier<P> maker, int times) {
@@ -122,7 +171,53 @@ class TerminationDiagnosesTest {
 
         assertThat(answer.isProved()).isFalse();
         assertThat(String.join("\n", answer.evidence()))
-                .containsAnyOf("2 times are too few for n=6", "for n=1 to 5; that is not proved for all n");
+                .containsAnyOf(
+                        "2 times do not suffice for n=6",
+                        "for n=1 to 5 with 2 input values; that is not proved for all n");
         assertThat(answer.headline()).doesNotStartWith("the good rounds suffice");
+    }
+
+    @Test
+    void a_claim_on_the_way_that_only_a_trial_breaks_is_dropped_and_the_trial_goes_on() {
+        Protocol<Counter> protocol =
+                counting(g -> g.n() == 1 || g.forAll(p -> p.t < 2), g -> g.forAll(p -> p.t == 4), 1);
+        GoodPhases<Counter> phases = protocol.spec().terminations().get(0);
+        TerminationFindings findings = new TerminationFindings(phases);
+        findings.search(protocol, ExplorationOptions.of(1));
+
+        Trial trial = TerminationDiagnoses.trial(protocol, phases, findings, TerminationDiagnosesTest::amongTwo);
+
+        assertThat(findings.diagnosis(trial).evidence())
+                .containsExactly(
+                        "once is too few for n=1",
+                        "it is proved that 2 times suffice for all n",
+                        "\"early\" can be false on the way");
+    }
+
+    /** Stands in for a verification, which seldom finds a run that the search of small groups has missed. */
+    private static Optional<Verdict> amongTwo(Protocol<Counter> protocol, String claim) {
+        return Optional.of(
+                Explorer.explore(protocol, ExplorationOptions.of(2).withClaims(claim))
+                                instanceof Exploration.Refuted refuted
+                        ? new Verdict.Refuted(refuted.counterexamples().get(0).trace())
+                        : new Verdict.Proved(List.of()));
+    }
+
+    @Test
+    void the_stated_number_is_the_one_that_is_proved_although_a_smaller_one_suffices() {
+        TerminationDiagnosis answer = answer(counting(g -> g.forAll(p -> p.t == 0), g -> g.forAll(p -> p.t >= 2), 2));
+
+        assertThat(answer.headline()).isEqualTo("the good rounds reach their goal as they are");
+        assertThat(answer.evidence()).contains("it is proved that 2 times suffice for all n");
+        assertThat(answer.times()).hasValue(2);
+    }
+
+    @Test
+    void nothing_is_proved_if_a_large_group_has_lost_the_goal_after_the_stated_number() {
+        TerminationDiagnosis answer = answer(counting(
+                g -> g.forAll(p -> p.t == 0), g -> g.forAll(p -> p.t == 2 || (g.n() < 6 && p.t > 2)), 2));
+
+        assertThat(answer.isProved()).isFalse();
+        assertThat(answer.headline()).doesNotStartWith("the good rounds reach");
     }
 }

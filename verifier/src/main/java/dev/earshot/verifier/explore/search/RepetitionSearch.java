@@ -20,8 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * once, until the goal holds wherever they end. Continuing one counterexample would give too small a number, since a longer
  * prefix may leave more to repair.
  *
- * <p>Another group may need a larger number, and a goal can be lost again. So the good rounds are then followed further, until
- * they end only in states from which they have been seen to reach the goal.
+ * <p>Another group may need a larger number, and a goal or an earlier claim can be lost again. So the good rounds are then
+ * followed further, until they begin in the same states as at an earlier time. From there on, everything repeats.
  *
  * @param <P> the process
  */
@@ -172,21 +172,25 @@ final class RepetitionSearch<P extends RoundProcess<?, ?>> implements RoundGraph
      * @param before where they began the last time
      */
     private Repetitions enough(int least, int done, BitSet before, Level level) {
-        List<String> falseClaims = List.copyOf(level.broken);
-        BitSet leadToGoal = (BitSet) before.clone();
+        Map<Integer, List<String>> falseClaims = new HashMap<>(Map.of(done, List.copyOf(level.broken)));
+        Map<BitSet, Integer> began = new HashMap<>(Map.of(before, done));
         for (int times = done + 1; times <= GoodPhases.mostTimes(); times++) {
             Optional<Repetitions> failure = level.finishPhase(times - 1);
             if (failure.isEmpty()) {
-                if (level.nodes.stream().allMatch(leadToGoal::get)) {
+                Integer earlier = began.putIfAbsent(level.nodes, times);
+                if (earlier != null) {
+                    for (int later = times; later <= GoodPhases.mostTimes(); later++) {
+                        falseClaims.put(later, falseClaims.get(later - (times - earlier)));
+                    }
                     break;
                 }
-                leadToGoal.or(level.nodes);
                 failure = level.goodRounds(times);
             }
             if (failure.isPresent() || !level.isAtGoal) {
                 return new Repetitions.Enough(
                         least, times - 1, failure.orElse(GOAL_IS_LOST), falseClaims, closure.isComplete());
             }
+            falseClaims.put(times, List.copyOf(level.broken));
         }
         return new Repetitions.Enough(least, GoodPhases.mostTimes(), TOO_MANY, falseClaims, closure.isComplete());
     }

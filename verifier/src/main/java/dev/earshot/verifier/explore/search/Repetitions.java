@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.search;
 
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** How often the good rounds of a termination must come in one group. */
@@ -12,10 +13,12 @@ public sealed interface Repetitions {
      *
      * @param upTo the limit, which is at least the stated number
      * @param beyond why nothing is said of a larger number: {@link OutOfBudget} or {@link Unknown}
-     * @param falseClaims the claims of earlier good rounds that can still be false the last time
+     * @param falseClaims for each number that suffices and is at least the stated one, the claims of earlier good rounds
+     *     that can be false the last time
      * @param isOfAllStarts whether the budget sufficed for every start that was reached
      */
-    record Enough(int times, int upTo, Repetitions beyond, List<String> falseClaims, boolean isOfAllStarts)
+    record Enough(
+            int times, int upTo, Repetitions beyond, Map<Integer, List<String>> falseClaims, boolean isOfAllStarts)
             implements Repetitions {}
 
     /** They can repeat for ever without the goal, as this executed lasso shows. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,7 +15,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RepetitionCounts {
-    private record Group(int n, Repetitions.Enough found, boolean isWhole) {}
+    private record Group(SearchScope scope, Repetitions.Enough found, boolean isWhole) {
+        int n() {
+            return scope.n();
+        }
+    }
 
     private final List<Group> groups = new ArrayList<>();
 
@@ -26,9 +31,9 @@ final class RepetitionCounts {
     private Optional<String> missed = Optional.empty();
 
     /** Takes in the search of a group. There may be several of one size, with different parameters. */
-    void add(int n, Repetitions.Enough found, boolean isWhole) {
-        groups.add(new Group(n, found, isWhole));
-        atLeast(found.times(), n);
+    void add(SearchScope scope, Repetitions.Enough found, boolean isWhole) {
+        groups.add(new Group(scope, found, isWhole));
+        atLeast(found.times(), scope.n());
     }
 
     /** Takes in a search that has given no number. */
@@ -64,6 +69,11 @@ final class RepetitionCounts {
         return times;
     }
 
+    /** The claims of earlier good rounds that some group can break the last time, if the good rounds come so many times. */
+    Stream<String> falseClaims(int count) {
+        return groups.stream().flatMap(group -> group.found().falseClaims().getOrDefault(count, List.of()).stream());
+    }
+
     /** The size of the first group that needs so many times; 0 before there is one. */
     int neededAmong() {
         return neededAmong;
@@ -75,7 +85,7 @@ final class RepetitionCounts {
         open.forEach(checked::addOpen);
         for (Group group : groups) {
             if (times <= group.found().upTo()) {
-                checked.add(group.n(), group.isWhole());
+                checked.add(group.scope(), group.isWhole());
             } else {
                 checked.addOpen(group.n());
             }
@@ -92,7 +102,7 @@ final class RepetitionCounts {
     Optional<String> doubt() {
         for (Group group : groups) {
             if (times > group.found().upTo() && group.found().beyond() instanceof Repetitions.Unknown unknown) {
-                return Optional.of("for n=" + group.n() + ", " + unknown.why());
+                return Optional.of("for " + group.scope().text() + ", " + unknown.why());
             }
         }
         return missed;

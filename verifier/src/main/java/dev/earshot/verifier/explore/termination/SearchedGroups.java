@@ -1,28 +1,30 @@
 package dev.earshot.verifier.explore.termination;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** The sizes of the groups in which a search has found no counterexample, and whether it has covered them. */
+/** The groups in which a search has found no counterexample, and whether it has covered them. */
 final class SearchedGroups {
-    private final SortedSet<Integer> whole = new TreeSet<>();
-    private final SortedSet<Integer> partial = new TreeSet<>();
-    private final SortedSet<Integer> open = new TreeSet<>();
+    private final SortedMap<Integer, SearchScope> whole = new TreeMap<>();
+    private final SortedMap<Integer, SearchScope> partial = new TreeMap<>();
+    private final Set<Integer> open = new HashSet<>();
 
     /** A size with several values of the parameters is covered only if each is. */
-    void add(int n, boolean isWhole) {
-        (isWhole && !open.contains(n) ? whole : partial).add(n);
-        whole.removeAll(partial);
+    void add(SearchScope scope, boolean isWhole) {
+        (isWhole && !open.contains(scope.n()) ? whole : partial).put(scope.n(), scope);
+        whole.keySet().removeAll(partial.keySet());
     }
 
     /** Takes in a search that has shown nothing, so that its size is not covered whatever others show. */
     void addOpen(int n) {
         open.add(n);
-        if (whole.remove(n)) {
-            partial.add(n);
+        SearchScope covered = whole.remove(n);
+        if (covered != null) {
+            partial.put(n, covered);
         }
     }
 
@@ -35,12 +37,12 @@ final class SearchedGroups {
     }
 
     boolean isWhole(int n) {
-        return whole.contains(n);
+        return whole.containsKey(n);
     }
 
-    /** The sizes that are covered, as in "n=1 to 3". */
-    String wholeSizes() {
-        return sizes(whole);
+    /** For a headline: the groups that are covered, as in "for n=1 to 3 with 2 input values", or else the others. */
+    String summary() {
+        return whole.isEmpty() ? text("") : "for " + SearchScope.text(whole.values());
     }
 
     /**
@@ -51,17 +53,12 @@ final class SearchedGroups {
     String text(String restriction) {
         List<String> parts = new ArrayList<>();
         if (!whole.isEmpty()) {
-            parts.add("from every reachable state" + restriction + " for " + sizes(whole));
+            parts.add("from every reachable state" + restriction + " for " + SearchScope.text(whole.values()));
         }
         if (!partial.isEmpty()) {
-            parts.add("from the states that the budget allowed" + restriction + " for " + sizes(partial));
+            parts.add("from the states that the budget allowed" + restriction + " for "
+                    + SearchScope.text(partial.values()));
         }
         return String.join(", and ", parts);
-    }
-
-    private static String sizes(SortedSet<Integer> sizes) {
-        return sizes.size() > 2 && sizes.last() - sizes.first() == sizes.size() - 1
-                ? "n=" + sizes.first() + " to " + sizes.last()
-                : sizes.stream().map(String::valueOf).collect(Collectors.joining(", ", "n=", ""));
     }
 }

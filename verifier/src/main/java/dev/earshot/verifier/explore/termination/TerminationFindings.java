@@ -10,27 +10,38 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.GoodRoundSearches;
 import dev.earshot.verifier.explore.search.Repetitions;
 import dev.earshot.verifier.explore.search.StableRuns;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collects what groups show of one termination claim. The claim is about all groups, so the worst finding counts: a run
  * that blocks, then a lasso of good rounds, then the largest number of repetitions.
  */
 public final class TerminationFindings {
+    private record Instance(Protocol<?> protocol, ExplorationOptions options) {}
+
+    private record Blocked(StableRuns.Block run, SearchScope scope) {}
+
     private static final String OUT_OF_BUDGET = "the budget ran out";
 
     private final GoodPhases<?> phases;
     private final TerminationWording wording;
     private final RepetitionCounts counts = new RepetitionCounts();
     private final SearchedGroups stable = new SearchedGroups();
-    private final Set<String> falseClaims = new LinkedHashSet<>();
+
+    /** The claims of earlier good rounds that a refuting run has broken. */
+    private final Set<String> refutedClaims = new LinkedHashSet<>();
+
+    /** Those whose stable network is not searched yet, since their good rounds suffice. */
+    private final List<Instance> postponed = new ArrayList<>();
 
     private Optional<Trace> never = Optional.empty();
-    private Optional<StableRuns.Block> block = Optional.empty();
+    private Optional<Blocked> block = Optional.empty();
     private boolean needsLuck;
     private boolean hasCrashes;
     private boolean mayBeTold;
@@ -63,43 +74,61 @@ public final class TerminationFindings {
                 && protocol.spec().terminations().stream()
                         .anyMatch(it -> it.name().equals(phases.name())
                                 && protocol.telling().results().goal(it).isPresent());
-        found.repetitions().ifPresent(it -> add(it, options.n(), isWhole));
-        found.stable().ifPresent(it -> add(it, options.n(), isWhole));
+        SearchScope scope = SearchScope.of(protocol.inputs(), options.values(), options.n());
+        found.repetitions().ifPresent(it -> add(it, scope, isWhole));
+        found.stable().ifPresent(it -> add(it, scope, isWhole));
         found.stopped().ifPresent(why -> {
             skipped = Optional.of(why);
             counts.addOpen(options.n());
             stable.addOpen(options.n());
         });
+        if (found.stable().isEmpty() && found.stopped().isEmpty()) {
+            postponed.add(new Instance(protocol, options));
+        }
+        if (never.isPresent()) {
+            searchPostponed(options.n());
+        }
     }
 
-    private void add(Repetitions found, int n, boolean isWhole) {
+    /** What is said of the stable network for one size must hold for each value of the parameters. */
+    private void searchPostponed(int n) {
+        List<Instance> due =
+                postponed.stream().filter(it -> it.options().n() == n).toList();
+        postponed.clear();
+        for (Instance instance : due) {
+            if (!isSettled()) {
+                search(instance.protocol(), instance.options());
+            }
+        }
+    }
+
+    private void add(Repetitions found, SearchScope scope, boolean isWhole) {
         if (found instanceof Repetitions.Enough enough) {
-            counts.add(n, enough, isWhole && enough.isOfAllStarts());
-            falseClaims.addAll(enough.falseClaims());
+            counts.add(scope, enough, isWhole && enough.isOfAllStarts());
             return;
         }
-        counts.addOpen(n);
+        counts.addOpen(scope.n());
         if (found instanceof Repetitions.Never lasso) {
             never = Optional.of(lasso.lasso());
         } else if (found instanceof Repetitions.Unknown unknown) {
-            doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
+            doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for " + scope.text() + ", " + unknown.why()));
         } else {
             skipped = Optional.of(OUT_OF_BUDGET);
         }
     }
 
-    private void add(StableRuns found, int n, boolean isWhole) {
+    private void add(StableRuns found, SearchScope scope, boolean isWhole) {
         if (found instanceof StableRuns.End end) {
-            stable.add(n, isWhole && end.isOfAllStarts());
+            stable.add(scope, isWhole && end.isOfAllStarts());
             needsLuck |= end.needsLuck();
             hasCrashes |= end.hasCrashes();
         } else if (found instanceof StableRuns.Block blocked) {
-            block = Optional.of(blocked);
+            block = Optional.of(new Blocked(blocked, scope));
         } else if (found instanceof StableRuns.Unknown unknown) {
-            doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + n + ", " + unknown.why()));
+            doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + scope.n() + ", " + unknown.why()));
         } else {
             skipped = Optional.of(OUT_OF_BUDGET);
-            stable.addOpen(n);
+            stable.addOpen(scope.n());
         }
     }
 
@@ -116,7 +145,7 @@ public final class TerminationFindings {
     public void addFalseClaim(String name) {
         phases.links().subList(0, phases.links().size() - 1).stream()
                 .filter(link -> isNamed(link, name))
-                .forEach(link -> falseClaims.add(link.reached()));
+                .forEach(link -> refutedClaims.add(link.reached()));
     }
 
     private boolean isNamed(GoodPhases.Link<?> link, String name) {
@@ -128,17 +157,24 @@ public final class TerminationFindings {
         return block.isPresent();
     }
 
-    /** The number of repetitions that no finding speaks against, if there is one. */
+    /** The number of repetitions that the answer is about, if no finding speaks against it. */
     public OptionalInt times() {
         boolean isOpen = block.isEmpty() && never.isEmpty() && doubtOfRepetitions.isEmpty();
         return isOpen && counts.times() <= GoodPhases.mostTimes()
-                ? OptionalInt.of(counts.times())
+                ? OptionalInt.of(advisedTimes())
                 : OptionalInt.empty();
+    }
+
+    /** The stated number, unless some group needs more. */
+    private int advisedTimes() {
+        return Math.max(counts.times(), phases.timesStated().orElse(1));
     }
 
     /** The claims of earlier good rounds that can be false although the goal is reached. */
     public List<String> falseClaims() {
-        return List.copyOf(falseClaims);
+        return Stream.concat(counts.falseClaims(advisedTimes()), refutedClaims.stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the answer covers every reachable state of the groups that were searched. */
@@ -149,7 +185,7 @@ public final class TerminationFindings {
     /** The answer. */
     public TerminationDiagnosis diagnosis(Trial trial) {
         if (block.isPresent()) {
-            return wording.blocks(block.get());
+            return wording.blocks(block.get().run(), block.get().scope());
         }
         if (never.isPresent()) {
             Optional<String> doubt = doubtOfStableRuns.or(counts::missedRun);
@@ -166,7 +202,8 @@ public final class TerminationFindings {
         SearchedGroups checked = counts.checked();
         Optional<String> doubt = trial instanceof Trial.Proved ? Optional.empty() : counts.doubt();
         if (trial instanceof Trial.Refuted refuted) {
-            return wording.undecided(times + (times == 1 ? " time is" : " times are") + " too few for n=" + refuted.n()
+            return wording.undecided((advisedTimes() == 1 ? "once does" : advisedTimes() + " times do")
+                    + " not suffice for n=" + refuted.n()
                     + doubt.map(why -> "; " + why).orElse(", and the search of small groups shows no reason"));
         }
         if (times().isEmpty()) {

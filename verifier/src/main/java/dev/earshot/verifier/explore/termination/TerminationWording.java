@@ -30,6 +30,7 @@ public final class TerminationWording {
     }
 
     /**
+     * @param times the least number that the groups need; a trial is about the stated number if that is larger
      * @param tooFewAmong the size of a group in which one time less is too few
      * @param mayBeTold whether a told result could break the goal
      */
@@ -40,12 +41,14 @@ public final class TerminationWording {
             SearchedGroups searched,
             Trial trial,
             boolean mayBeTold) {
-        boolean areTooFew = times > phases.timesStated().orElse(1);
+        int stated = phases.timesStated().orElse(1);
+        boolean areTooFew = times > stated;
         List<String> evidence = new ArrayList<>();
         if (times > 1) {
             evidence.add((times == 2 ? "once is" : (times - 1) + " times are") + " too few for n=" + tooFewAmong);
         }
-        String often = times == 1 ? "once suffices " : times + " times suffice ";
+        int sufficient = trial instanceof Trial.Proved ? Math.max(times, stated) : times;
+        String often = sufficient == 1 ? "once suffices " : sufficient + " times suffice ";
         evidence.add(
                 trial instanceof Trial.Proved proved
                         ? "it is proved that " + often + proved.reach()
@@ -71,13 +74,13 @@ public final class TerminationWording {
         return new TerminationDiagnosis(
                 phases.name(),
                 areTooFew ? Answer.TOO_FEW : Answer.ENOUGH,
-                (trial instanceof Trial.Proved ? "" : "for " + searched.wholeSizes() + ", ")
+                (trial instanceof Trial.Proved ? "" : searched.summary() + ", ")
                         + (areTooFew
                                 ? "the good rounds suffice if they come " + times + " times"
                                 : "the good rounds reach their goal as they are"),
                 evidence,
                 Optional.of(String.join(", and ", edits)).filter(any -> !edits.isEmpty()),
-                OptionalInt.of(times),
+                OptionalInt.of(sufficient),
                 trial instanceof Trial.Proved,
                 Optional.empty(),
                 PidSet.empty());
@@ -114,7 +117,7 @@ public final class TerminationWording {
                         PidSet.empty())
                 : withLasso(
                         Answer.TOO_WEAK,
-                        "the good rounds never suffice, but a stable network does",
+                        "the good rounds never suffice, but a stable network does " + stable.summary(),
                         evidence,
                         "the conditions are too weak; add a when(…) that the loop does not satisfy",
                         lasso,
@@ -140,7 +143,8 @@ public final class TerminationWording {
         return " can repeat forever without reaching \"" + goal().reached() + '"';
     }
 
-    TerminationDiagnosis blocks(StableRuns.Block block) {
+    /** @param scope that of the search which has found the run */
+    TerminationDiagnosis blocks(StableRuns.Block block, SearchScope scope) {
         Trace lasso = block.lasso();
         PidSet crashed = block.crashed();
         List<String> evidence = new ArrayList<>();
@@ -151,7 +155,7 @@ public final class TerminationWording {
         if (!crashed.isEmpty()) {
             evidence.add("the good rounds can be met although no live process hears " + names(crashed)
                     + (block.needsCrash()
-                            ? "; without a crash, a stable network suffices in this group"
+                            ? "; without a crash, a stable network suffices in this group" + scope.withValues()
                                     + phases.start()
                                             .map(start -> ", starting from \"" + start.name() + '"')
                                             .orElse("")

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.termination;
 
-/** What has become of the claim with the number of repetitions that small groups need, when it was verified for all n. */
+/** What has become of the claim when it was verified for all n with {@link TerminationFindings#times} repetitions. */
 public sealed interface Trial {
     /** It was not verified. */
     record None() implements Trial {}
@@ -11,6 +11,6 @@ public sealed interface Trial {
     /** It is neither proved nor refuted. */
     record Open() implements Trial {}
 
-    /** A run of so many processes breaks it. */
+    /** A run of so many processes misses its goal. */
     record Refuted(int n) implements Trial {}
 }
