@@ -150,14 +150,21 @@ public final class PooledRuns {
     }
 
     /**
-     * The latencies with the allowance of the release that wrote this layout. 0.5.0 made none, and 0.6.0 let an event hit
-     * only one instance.
+     * The latencies with the allowance of the release that wrote this layout. 0.5.0 made none, 0.6.0 let an event hit
+     * only one instance, and 0.8.0 made none in quantiles.
      */
     Optional<PooledLatencies> pool(int layout) {
         double stall = !stallsByChance() || layout < 3
                 ? 0
                 : layout == 3 ? costsToInstances / parts.size() : stall(costsToRuns);
-        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall);
+        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall, layout < 7 ? 0 : exposed());
+    }
+
+    /** The share of the runs that is expected to meet a {@linkplain #ofRareFault rare fault}. */
+    private double exposed() {
+        double faults =
+                (changes < PooledLatencies.FEW ? changes : 0) + (crashesOfOne < PooledLatencies.FEW ? crashes : 0);
+        return Math.min(1, faults / parts.size());
     }
 
     private boolean stallsByChance() {

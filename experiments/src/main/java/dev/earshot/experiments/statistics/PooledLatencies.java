@@ -20,9 +20,11 @@ public final class PooledLatencies {
     private final LatencyHistogram all;
 
     private final double stall;
+    private final double exposed;
 
-    private PooledLatencies(List<RunLatencies> runs, double stall) {
+    private PooledLatencies(List<RunLatencies> runs, double stall, double exposed) {
         this.stall = stall;
+        this.exposed = exposed;
         this.runs = List.copyOf(runs);
         this.all = LatencyHistogram.merged(
                 runs.stream().map(RunLatencies::latencies).toList());
@@ -35,7 +37,12 @@ public final class PooledLatencies {
 
     /** Pools runs in which a rare event may add {@code stall} nanoseconds to the latencies; empty without instances. */
     public static Optional<PooledLatencies> of(List<RunLatencies> runs, double stall) {
-        return Optional.of(new PooledLatencies(runs, stall)).filter(pool -> pool.all.count() > 0);
+        return of(runs, stall, 0);
+    }
+
+    /** The same, where the share {@code exposed} of all runs meets a fault of which these runs have shown too little. */
+    public static Optional<PooledLatencies> of(List<RunLatencies> runs, double stall, double exposed) {
+        return Optional.of(new PooledLatencies(runs, stall, exposed)).filter(pool -> pool.all.count() > 0);
     }
 
     /** The merged histogram. */
@@ -93,7 +100,8 @@ public final class PooledLatencies {
 
     /**
      * Woodruff's method: an interval for the share of instances below the quantile, mapped back through the histogram. The
-     * share is binomial in as many independent instances as the variance between runs implies.
+     * share is binomial in as many independent instances as the variance between runs implies. The upper bound allows for
+     * all instances of the exposed runs to lie beyond it.
      */
     private Interval quantile(double part, double risk) {
         double estimate = all.at(part);
@@ -111,11 +119,11 @@ public final class PooledLatencies {
         int n = (int) Math.max(1, Math.min(1e9, size));
         BinomialDistribution below = BinomialDistribution.of(n, part);
         int low = below.inverseCumulativeProbability(risk);
-        int high = below.inverseSurvivalProbability(risk) + 1;
+        double high = (below.inverseSurvivalProbability(risk) + 1) / (1 - exposed);
         return new Interval(
                 low == 0 ? Double.NEGATIVE_INFINITY : Math.min(estimate, all.at((low - 0.5) / n)),
                 estimate,
-                high > n ? Double.POSITIVE_INFINITY : Math.max(estimate, all.at((double) high / n)));
+                high > n ? Double.POSITIVE_INFINITY : Math.max(estimate, all.at(high / n)));
     }
 
     private double effectiveSize(RatioEstimator share) {

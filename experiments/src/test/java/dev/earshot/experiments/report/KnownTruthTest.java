@@ -1,0 +1,135 @@
+package dev.earshot.experiments.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.Toys;
+import dev.earshot.experiments.run.ExperimentRunner;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the advice as a whole. Many runs of each setting are the population, so the truth is known exactly. Small studies are
+ * drawn from it, and at most 5 % of them may name a wrong winner, or have an interval that misses the truth.
+ */
+@Tag("heavy")
+class KnownTruthTest {
+    private static final int STUDIES = 400;
+
+    /** The share of misses that an exact 95 % interval exceeds in one of a hundred tests of this size. */
+    private static final double MOST_MISSES = 0.075;
+
+    private static final List<LatencyStatistic> GOALS =
+            List.of(LatencyStatistic.MEAN, LatencyStatistic.P90, LatencyStatistic.P99, LatencyStatistic.GAP);
+
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            the first study of the manual | 8000 | 60  | loss: 0.1; timeout: [10ms, 20ms, 40ms, 80ms]
+            rare timeouts                 | 1500 | 20  | loss: 0.02; timeout: [25ms, 200ms]; instances: 20
+            a timed warm-up               | 1000 | 100 | loss: 0.05; timeout: [20ms, 40ms, 200ms]; instances: 30; warm-up: 300ms
+            every run hangs               | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; duration: 1s; limit: 500ms; change-at: 800ms; later-delay: 20ms
+            a few runs hang               | 800  | 20  | loss: 0.05; timeout: [20ms, 200ms]; instances: 60; limit: 6s; change-at: uniform(0s, 30s); later-delay: 20ms
+            a crash                       | 600  | 30  | loss: 0.01; timeout: [15ms, 25ms, 100ms]; duration: 1s; crash: p0@500ms
+            """)
+    void few_studies_name_a_wrong_winner_and_intervals_cover_as_they_say(
+            String name, int population, int runs, String keys) {
+        Experiment experiment =
+                Toys.read("protocol: ToyLastVoting\ndelay: uniform(1ms, 9ms)\nrules: plain\nmonitor: 0.01%\n"
+                        + keys.replace("; ", "\n"));
+        List<SettingSummary> truth = experiment.settings().stream()
+                .map(setting -> SettingSummary.of(setting, population(setting, population)))
+                .toList();
+        SplittableRandom random = new SplittableRandom(1);
+
+        for (int study = 0; study < STUDIES; study++) {
+            List<SettingSummary> drawn =
+                    truth.stream().map(all -> drawn(all, runs, random)).toList();
+            judge(Ranking.of(new Summary(experiment, drawn)).get(0), truth);
+        }
+
+        System.out.println(name + ": " + counts);
+        counts.forEach((what, count) -> {
+            if (what.startsWith("wrong winner")) {
+                assertThat(count).as(what).isLessThanOrEqualTo(STUDIES / 20);
+            } else if (what.startsWith("missed")) {
+                assertThat((double) count).as(what).isLessThanOrEqualTo(MOST_MISSES * STUDIES);
+            }
+        });
+        assertThat(counts).containsKey("intervals");
+    }
+
+    private static List<Run> population(Setting setting, int size) {
+        return IntStream.range(0, size)
+                .mapToObj(i -> {
+                    long seed = setting.seed(0, i);
+                    return new Run(setting.index(), i, seed, ExperimentRunner.simulated(setting, seed));
+                })
+                .toList();
+    }
+
+    /** Independent runs. One that is drawn twice counts twice, so each gets a seed of its own. */
+    private static SettingSummary drawn(SettingSummary all, int size, SplittableRandom random) {
+        List<Run> runs = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            Run run = all.runs().get(random.nextInt(all.runs().size()));
+            runs.add(new Run(run.setting(), i, random.nextLong(), run.measured()));
+        }
+        return SettingSummary.of(all.setting(), runs);
+    }
+
+    private void judge(Ranking ranking, List<SettingSummary> truth) {
+        for (LatencyStatistic goal : GOALS) {
+            double best = truth.stream()
+                    .mapToDouble(it -> ComparisonWithBest.score(it, goal))
+                    .min()
+                    .orElseThrow();
+            ranking.winner(goal).ifPresent(winner -> {
+                double score =
+                        ComparisonWithBest.score(truth.get(winner.setting().index()), goal);
+                count((score <= (1 + Ranking.TOLERANCE) * best ? "right" : "wrong") + " winner by " + goal.name());
+            });
+        }
+        for (SettingSummary setting : ranking.settings()) {
+            SettingSummary all = truth.get(setting.setting().index());
+            String at = " at " + ranking.valueOfX(setting);
+            for (LatencyStatistic goal : GOALS) {
+                cover(
+                        goal.name() + at,
+                        setting.sample(goal).map(it -> it.interval(goal)),
+                        all.sample(goal).orElseThrow().estimate(goal));
+            }
+            // the throughput of a run that hangs is a matter of its limit
+            if (all.finishes()) {
+                cover(
+                        "throughput" + at,
+                        setting.throughput(),
+                        all.throughput().orElseThrow().estimate());
+            }
+        }
+    }
+
+    private void cover(String what, Optional<Interval> interval, double truth) {
+        count("intervals");
+        if (interval.filter(it -> it.low() <= truth && truth <= it.high()).isEmpty()) {
+            count("missed " + what);
+        }
+    }
+
+    private void count(String what) {
+        counts.merge(what, 1, Integer::sum);
+    }
+}
