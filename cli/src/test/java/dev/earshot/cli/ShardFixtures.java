@@ -12,24 +12,30 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import java.util.zip.CRC32;
 
 /** What the tests of shards share. */
 final class ShardFixtures {
     private ShardFixtures() {}
 
-    /** All that a command left behind: exit code, both streams, and the bytes of each file but the shards. */
+    /** All that a command left behind: exit code, both streams, and the bytes of each file but the shards and the copies of a study. */
     record Outcome(int exit, String out, String err, Map<String, String> files) {
         static Outcome of(Ran ran, Path folder) throws IOException {
             Map<String, String> files = new TreeMap<>();
             try (Stream<Path> all = Files.walk(folder)) {
                 for (Path file : all.filter(Files::isRegularFile).toList()) {
-                    if (!file.toString().endsWith(".shard")) {
+                    if (!file.toString().endsWith(".shard") && !isOfRepeatFolder(folder.relativize(file))) {
                         files.put(folder.relativize(file).toString(), Files.readString(file, ISO_8859_1));
                     }
                 }
             }
             return new Outcome(ran.exit(), ran.out(), ran.err(), files);
+        }
+
+        /** A merge has no study file to copy. */
+        private static boolean isOfRepeatFolder(Path file) {
+            return StreamSupport.stream(file.spliterator(), false).anyMatch(Path.of("repeat")::equals);
         }
     }
 

@@ -1,0 +1,196 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A study finds its own files, notices when they change, and leaves a folder that can be repeated. */
+@Tag("medium")
+class StudyFolderTest {
+    private static final String STUDY = "my studies/s.yaml";
+
+    @TempDir
+    Path folder;
+
+    private Path work;
+
+    @BeforeEach
+    void write() throws IOException {
+        work = Files.createDirectories(folder.resolve("work"));
+        Files.createDirectories(work.resolve("my studies"));
+        Files.writeString(work.resolve(STUDY), """
+                experiment: s
+                question: What's it cost, $(really)?
+                protocol: LastVoting
+                sources: [Growing.java]
+                delay: measured(delays.csv, ms)
+                loss: 0.1
+                timeout: 1s + p0 class:Growing + p2 500ms
+                instances: 3
+                repetitions: 4
+                """);
+        Files.writeString(work.resolve("my studies/delays.csv"), "4\n6\n5\n");
+        Files.writeString(work.resolve("my studies/Growing.java"), """
+                import dev.earshot.runtime.policy.*;
+
+                public record Growing() implements TimeoutPolicy {
+                    public Timeouts forProcess(int n, int rounds) {
+                        return (kind, expired) -> Steps.nanos(expired);
+                    }
+                }
+                """);
+        writeStep(1);
+    }
+
+    private void writeStep(int step) throws IOException {
+        Files.writeString(
+                work.resolve("my studies/Steps.java"),
+                "class Steps { static long nanos(int expired) { return 50_000_000L * (" + step + " + expired); } }");
+    }
+
+    private Ran study(String... options) {
+        List<String> words = new ArrayList<>(List.of("experiment", STUDY, "--out", "e"));
+        words.addAll(List.of(options));
+        return Ran.in(work, words.toArray(String[]::new));
+    }
+
+    @Test
+    void the_runs_of_an_edited_policy_are_kept_until_they_are_replaced() throws IOException {
+        assertThat(study("--set", "rows=instances").exit()).isZero();
+        String before = Files.readString(work.resolve("e/runs.csv"));
+        writeStep(7);
+
+        Ran refused = study();
+
+        assertThat(refused.err()).contains("class:Growing + p2 500ms was changed", "--replace");
+        assertThat(work.resolve("e/runs.csv")).hasContent(before);
+        assertThat(work.resolve("e/repeat/my studies/Steps.java")).content().contains("(1 + ");
+
+        Files.writeString(work.resolve("e/plots/paper.svg"), "mine");
+        assertThat(study("--replace").exit()).isZero();
+        Ran.in(work, "experiment", STUDY, "--out", "fresh");
+
+        assertThat(work.resolve("e/runs.csv")).hasSameBinaryContentAs(work.resolve("fresh/runs.csv"));
+        assertThat(work.resolve("e/runs.csv")).content().isNotEqualTo(before);
+        assertThat(work.resolve("e/instances.csv")).doesNotExist();
+        assertThat(work.resolve("e/plots/paper.svg")).hasContent("mine");
+    }
+
+    @Test
+    void added_values_leave_no_plot_or_row_of_the_smaller_study() throws IOException {
+        study("--set", "rows=instances");
+
+        assertThat(study("--set", "n=5,3", "--set", "loss=0,0.1").exit()).isZero();
+        Ran.in(
+                work,
+                "experiment",
+                STUDY,
+                "--set",
+                "n=5,3",
+                "--set",
+                "loss=0,0.1",
+                "--set",
+                "rows=instances",
+                "--out",
+                "fresh");
+
+        assertThat(work.resolve("e/plots").toFile().list())
+                .containsExactlyInAnyOrder(work.resolve("fresh/plots").toFile().list());
+        for (String file : List.of("instances.csv", "summary.json", "report.html")) {
+            assertThat(work.resolve("e").resolve(file))
+                    .hasSameBinaryContentAs(work.resolve("fresh").resolve(file));
+        }
+    }
+
+    /** Runs the script of the results in e from another place, after the study's own files are gone. */
+    private Path repeated() throws Exception {
+        Path sent = Files.move(work.resolve("e"), folder.resolve("sent"));
+        Files.move(work, folder.resolve("gone"));
+        Path launcher = folder.resolve("launcher");
+        Files.writeString(launcher, "#!/bin/sh\npwd\nprintf '%s\\n' \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder script = new ProcessBuilder("sh", "sent/repeat/run.sh", "again")
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        script.environment().put("EARSHOT", launcher.toString());
+        List<String> lines = script.start().inputReader().lines().toList();
+
+        Ran ran = Ran.in(Path.of(lines.get(0)), lines.subList(1, lines.size()).toArray(String[]::new));
+
+        assertThat(ran.exit()).as(lines + ran.both()).isZero();
+        assertThat(folder.resolve("again/runs.csv")).hasSameBinaryContentAs(sent.resolve("runs.csv"));
+        return sent;
+    }
+
+    @DisabledOnOs(OS.WINDOWS)
+    @ParameterizedTest
+    @ValueSource(strings = {"relative", "upwards", "absolute"})
+    void a_colleague_repeats_the_folder(String path) throws Exception {
+        Path below = Files.createDirectories(work.resolve("below"));
+        String file = path.equals("relative")
+                ? STUDY
+                : path.equals("upwards") ? "../" + STUDY : work.resolve(STUDY).toString();
+        Ran ran = Ran.in(
+                path.equals("relative") ? work : below,
+                "experiment",
+                file,
+                "--set",
+                "crash=none,p1@10ms",
+                "--undecided",
+                "50%",
+                "--out",
+                work.resolve("e").toString());
+        assertThat(ran.exit()).as(ran.both()).isZero();
+
+        assertThat(repeated().resolve("repeat/run.sh"))
+                .content()
+                .contains("rules=0.8")
+                .doesNotContain(work.toString());
+    }
+
+    @DisabledOnOs(OS.WINDOWS)
+    @Test
+    void shards_find_the_same_files_and_their_merge_can_be_repeated() throws Exception {
+        study("--shard", "0/1");
+
+        assertThat(Ran.in(work, "merge", "e").err()).contains("--classpath");
+        Ran merged = Ran.in(
+                work,
+                "merge",
+                "e",
+                "--classpath",
+                Path.of("my studies", "Growing.java").toString());
+
+        assertThat(merged.exit()).as(merged.both()).isZero();
+        repeated();
+    }
+
+    @Test
+    void a_source_that_is_missing_or_is_none_is_named_with_its_line() throws IOException {
+        assertThat(study("--set", "sources=lib.jar").err()).contains("sources: 'lib.jar' is no .java file");
+
+        Files.delete(work.resolve("my studies/Growing.java"));
+
+        assertThat(study().err()).contains("s.yaml:4: sources: there is no file 'Growing.java' beside the study file");
+    }
+
+    @Test
+    void a_folder_of_the_user_is_not_taken_for_the_copies() throws IOException {
+        Files.writeString(Files.createDirectories(work.resolve("e/repeat")).resolve("run.sh"), "mine");
+
+        assertThat(study().err()).contains("is not Earshot's");
+        assertThat(work.resolve("e/repeat/run.sh")).hasContent("mine");
+    }
+}
