@@ -96,6 +96,10 @@ class AdviceTest {
                 / normal.cumulativeProbability(z);
     }
 
+    private static List<JsonNode> estimates(JsonNode study) {
+        return study.findValue("instance_latency_ns").findValues("estimate");
+    }
+
     private static boolean isWrong(JsonNode verdict, double ratio) {
         return verdict.asText().equals(ratio > 1.05 ? "as good" : "worse");
     }
@@ -108,7 +112,10 @@ class AdviceTest {
 
         Ran compared = ran(folder, "experiment compare a b --ignore timeout");
 
-        assertThat(patient.findValue("instance_latency_ns")).isEqualTo(brief.findValue("instance_latency_ns"));
+        assertThat(estimates(patient)).isEqualTo(estimates(brief));
+        assertThat(patient.findValue("instance_latency_ns").at("/mean/high").asDouble())
+                .as("the printed interval allows for the long timeout")
+                .isGreaterThan(5e8);
         assertThat(compared.out()).containsPattern("cannot tell: ratio of mean 1.000 .*about [0-9]{5} runs");
         assertThat(compared.exit()).isEqualTo(2);
         assertThat(ran(folder, "experiment compare b b").exit()).isZero();
@@ -222,7 +229,7 @@ class AdviceTest {
 
         Ran compared = ran(folder, "experiment compare a b --ignore " + key);
 
-        assertThat(second.findValue("instance_latency_ns")).isEqualTo(first.findValue("instance_latency_ns"));
+        assertThat(estimates(second)).isEqualTo(estimates(first));
         assertThat(compared.out()).contains("cannot tell: ratio of mean 1.000");
     }
 

@@ -162,7 +162,8 @@ class ExperimentTest {
         assertThat(few.out())
                 .contains("  runs  decided  latency mean [95 %], ms  p50  p90  p99  p99.9  max  median rounds ")
                 .contains("  2     100 %    20 [20, 20]              20*  20*  20*  20*    20   4 ");
-        assertThat(many.out()).contains("  6     100 %    20 [20, 20]              20   20   20*  20*    20   4 ");
+        assertThat(many.out())
+                .contains("  6     100 %    20 [20, 20]              20   20   20*  20*    20   20           4 ");
 
         assertThat(few.out() + Files.readString(folder.resolve("few/report.html")))
                 .doesNotContain("inf", "∞");

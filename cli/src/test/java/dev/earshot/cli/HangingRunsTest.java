@@ -32,11 +32,11 @@ class HangingRunsTest {
 
     @Test
     void a_timeout_that_hangs_after_deciding_99_percent_is_not_ranked() {
-        Study study = slowing().with("timeout=15ms,100ms", "goal=p90");
+        Study study = slowing().with("timeout=15ms,100ms", "goal=p50");
 
         assertThat(study.run("--out", "e").out())
                 .containsPattern("15ms +6 +99.3 %")
-                .contains("lowest p90 latency: timeout=100ms; too few runs finish: 15ms");
+                .contains("lowest p50 latency: timeout=100ms; too few runs finish: 15ms");
         assertThat(folder.resolve("e/report.html")).content().contains("left out: 0 of 6 runs finished");
         assertThat(study.run("tune").out())
                 .containsPattern("15ms .*left out: 0 of 2 runs finished")

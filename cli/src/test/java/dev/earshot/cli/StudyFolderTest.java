@@ -1,5 +1,6 @@
 package dev.earshot.cli;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -175,6 +176,23 @@ class StudyFolderTest {
 
         assertThat(merged.exit()).as(merged.both()).isZero();
         repeated();
+    }
+
+    /** These files have version 7 of the columns, with a warm-up and a named argument. They are never edited. */
+    @Test
+    void a_frozen_study_merges_and_goes_on() throws IOException {
+        Path frozen = Repository.root().resolve("cli/src/test/golden/shard-5/gaps");
+
+        Ran.in(work, "merge", frozen.toString(), "--out", "e");
+
+        assertThat(work.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
+
+        Files.copy(frozen.resolve("experiment.txt"), work.resolve("e/experiment.txt"), REPLACE_EXISTING);
+        Ran ran = Ran.in(work, "experiment", "e/repeat/study.yaml", "--set", "n=3,5", "--out", "e");
+
+        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=8 ").doesNotContain("0.8.0");
+        assertThat(Files.readAllLines(work.resolve("e/runs.csv")))
+                .containsAll(Files.readAllLines(frozen.resolve("runs.csv")));
     }
 
     @Test

@@ -59,7 +59,8 @@ class TailTest {
         assertThat(millis(slow, "max")).isEqualTo(rows[999]);
         assertThat(slow.at("/decisions_per_s/estimate").asDouble())
                 .isCloseTo(1e6 / Arrays.stream(rows).sum(), withinPercentage(1e-6));
-        assertThat(slow.findValuesAsText("too_few")).containsExactly("false", "false", "false", "false", "true");
+        assertThat(slow.get("instance_latency_ns").findValuesAsText("too_few"))
+                .containsExactly("false", "false", "false", "false", "true");
         assertThat(slow.at("/latency_ns/p90/estimate").asDouble())
                 .as("of run medians")
                 .isLessThan(25e6);
@@ -130,7 +131,7 @@ class TailTest {
             assertThat(warm.at("/decisions_per_s/estimate").asDouble()).isEqualTo(50);
             assertThat(warm.at("/decided_fraction/estimate").asDouble()).isEqualTo(1);
         }
-        assertThat(cells.findValuesAsText("instances")).endsWith("40");
+        assertThat(cells.at("/3/instances").asInt()).isEqualTo(40);
         assertThat(ran(folder, "experiment" + STEADY + " --set warm-up=10 --set warm-up-rule=within")
                         .err())
                 .contains("that leaves nothing to measure, since instances is 10");
@@ -234,7 +235,7 @@ class TailTest {
         Ran never = ran(folder, command + " --runs 2000");
         Ran wrong = ran(folder, command + " --set protocol=FloodMin --set synchrony=acknowledged");
 
-        assertThat(never.out()).contains("no winner: no value decided 99 %", " runs=34 ");
+        assertThat(never.out()).contains("no winner: no value finished 99 %", " runs=34 ");
         assertThat(wrong.out()).contains("REFUTED", "no winner: a claim was false at 1ms");
         assertThat(List.of(never.exit(), wrong.exit())).containsExactly(2, 1);
     }
@@ -252,7 +253,7 @@ class TailTest {
                 "--over timeout=1..2s: only one end is a time; give both a unit, as in 10ms..1s");
         refused("--over n=5..3", "--over n=5..3: 5 is not below 3; write the lower end first");
         refused("--over n=3..5 --runs 9", "--runs 9 is too few for a search; give at least 200");
-        refused("--goal p100", "--goal 'p100' is neither mean nor a quantile such as p50 or p99.9");
+        refused("--goal p100", "--goal 'p100' is neither mean nor a quantile such as p50 or p99.9, nor gap");
     }
 
     @Test

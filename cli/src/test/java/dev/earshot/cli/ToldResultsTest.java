@@ -221,7 +221,7 @@ class ToldResultsTest {
 
         assertThat(repeated.out()).contains("RESULT ").doesNotContain("unknown", "uncounted");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(0))
-                .endsWith(",time_series,computed,told,computed_by,told_to,fell_back,overridden");
+                .contains(",time_series,computed,told,computed_by,told_to,fell_back,overridden,");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */

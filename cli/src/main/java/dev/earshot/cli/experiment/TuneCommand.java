@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -66,10 +65,11 @@ final class TuneCommand extends Question {
     @Option(
             names = "--goal",
             paramLabel = "STATISTIC",
-            description = "What to minimise: mean, a quantile such as p99, or gap for the longest gap between decisions"
-                    + " (default: the file's goal, or mean).")
-    @Nullable
-    String goal;
+            defaultValue = "mean",
+            description =
+                    "What to minimise: mean, a quantile such as p99, or gap for the longest gap between decisions."
+                            + " The file's goal replaces the default (default: mean).")
+    String goal = "mean";
 
     @Option(
             names = "--within",
@@ -105,11 +105,12 @@ final class TuneCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        Optional<LatencyStatistic> chosen = Optional.ofNullable(goal).map(TuneCommand::statistic);
+        LatencyStatistic chosen = statistic(goal);
         StudyText text = StudyText.read(console, file, settings);
         Experiment whole = ExperimentLoader.read(console, classPath, text);
         SettingOptions.noteFilesRead(console, whole);
-        LatencyStatistic statistic = chosen.orElse(whole.goal());
+        LatencyStatistic statistic =
+                spec.commandLine().getParseResult().hasMatchedOption("--goal") ? chosen : whole.goal();
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
         int budget = budget(whole);
         Map<Key, List<String>> others = new LinkedHashMap<>(whole.axes());
