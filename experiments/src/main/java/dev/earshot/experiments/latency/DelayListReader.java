@@ -30,6 +30,8 @@ final class DelayListReader {
     private long delays;
     private long missing;
     private long zeros;
+    /** Between two rows; 0 if there is none. */
+    private long firstEmptyLine;
 
     private DelayListReader(ColumnLayout columns, int column, DelayFileOptions options) {
         this.columns = columns;
@@ -174,7 +176,11 @@ final class DelayListReader {
                 trace.add(clock.applyAsDouble(row), TimedTrace.LOST, row.line());
             }
         });
-        return trace.reading(summary(""));
+        return trace.reading(summary("")
+                + (times.isPresent() || firstEmptyLine == 0
+                        ? ""
+                        : "; warning: line " + firstEmptyLine
+                                + " is empty and takes no interval, so write NaN for a lost probe"));
     }
 
     private ToDoubleFunction<TableRow> clockIn(int times) {
@@ -223,7 +229,12 @@ final class DelayListReader {
         long first = columns.body().get(0).line();
         int width = isColumnGiven || !columns.names().isEmpty() ? columns.width() : narrowest();
         int allowed = columns.names().size() > 1 ? columns.names().size() : width;
+        long[] previous = {first};
         table.forEachWhile(row -> {
+            if (firstEmptyLine == 0 && row.line() > previous[0] + 1) {
+                firstEmptyLine = previous[0] + 1;
+            }
+            previous[0] = Math.max(first, row.line());
             if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row) && metrics.admits(row)) {
                 check(row, allowed);
                 if (CellNumberParser.isMissing(row.cell(column))) {

@@ -79,6 +79,7 @@ class TimedTraceTest {
             t_ms,rtt¶300,9¶200,3¶0,7                 :: ms, time t_ms                :: warning: the time goes back in line 3
             t_ms,rtt¶0,7¶200,5¶200,3¶200,¶300,9      :: ms, time t_ms                :: warning: a later row with the same time replaces 1 delay
             t_ms,metric,value¶0,a,7¶0,b,1¶200,a,3¶300,a,9 :: ms, time t_ms, metric a :: 1 row of other metrics
+            rtt_ms¶7¶NaN¶""¶3¶9                      :: ms, one way, every 100ms     :: warning: line 4 is empty
             h : 14 - 6 18                            :: every 100ms                  :: 1 lost
             h: icmp_seq=65534 time=14 ms¶h: icmp_seq=0 time=6 ms¶h: icmp_seq=1 time=18 ms :: every 100ms :: 3 pings
             h: icmp_seq=1 time=14 ms¶Request timeout for icmp_seq 2¶h: icmp_seq=4 time=18 ms¶h: icmp_seq=3 time=6 ms :: every 100ms :: goes back
