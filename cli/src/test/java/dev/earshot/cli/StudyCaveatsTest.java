@@ -107,6 +107,16 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void no_setting_wins_against_one_whose_duration_ends_within_the_warm_up() {
+        Study study = lastVoting().with("compute=1ms", "timeout=1s", "duration=1s", "warm-up=60", "repetitions=2");
+
+        assertThat(study.with("load=sequential,window(16)").run("--out", "e").out())
+                .contains("cannot tell, since load=sequential ended within the warm-up");
+        assertThat(study.run("tune", "--over", "load=window(1..4)").out())
+                .containsPattern("no winner: the runs of window.1. ended within the warm-up");
+    }
+
+    @Test
     void a_warm_up_that_cannot_end_is_refused() {
         Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
 

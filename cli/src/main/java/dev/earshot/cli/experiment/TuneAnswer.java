@@ -152,6 +152,13 @@ final class TuneAnswer {
                     summary.settings().get(summary.broken().get().setting());
             return "a claim was false at " + broken.setting().texts().get(key);
         }
+        List<Double> unmeasured = result.points().entrySet().stream()
+                .filter(it -> it.getValue().isUnmeasured())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!unmeasured.isEmpty()) {
+            return "the runs of " + stretches(result, unmeasured) + " ended within the warm-up; shorten that";
+        }
         return "no value finished " + FinishedRuns.PERCENT + " % of its runs and has a finite " + goal.name()
                 + "; try another range, or raise limit";
     }

@@ -15,7 +15,6 @@ import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.SweptArgument;
-import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
@@ -155,7 +154,7 @@ final class TuneCommand extends Question {
     private Tuner.Study study(Console console, StudyText text, Map<Key, String> fixed, Key key) {
         return (values, repetitions, seed) -> {
             List<SettingLine> lines = new ArrayList<>(text.entries());
-            lines.removeIf(line -> List.of("until", "x", "rows", WarmUpRule.KEY).contains(line.key()));
+            lines.removeIf(line -> List.of("until", "x", "rows").contains(line.key()));
             fixed.forEach((other, value) -> lines.add(SettingLine.of("", other.word(), List.of(value))));
             lines.add(SettingLine.of("", Key.RANDOM_NUMBERS.word(), List.of(RunDesign.SHARED)));
             lines.add(SettingLine.of("--over", key.word(), values));

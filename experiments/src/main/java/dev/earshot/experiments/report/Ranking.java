@@ -56,7 +56,7 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
 
     /** The settings that ended within the warm-up. They may be the fastest, so no other is ranked. */
     List<SettingSummary> unmeasured() {
-        return safe().stream().filter(SettingSummary::finishesWithinWarmUp).toList();
+        return safe().stream().filter(SettingSummary::isUnmeasured).toList();
     }
 
     private List<SettingSummary> compared() {

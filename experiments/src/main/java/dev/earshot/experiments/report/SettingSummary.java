@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param gaps the longest gap between the decisions of each run; see {@link PooledRuns#gaps()}
  * @param throughput all their decisions over all their time, per second
  * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
- * @param finishesWithinWarmUp see {@link PooledRuns#anyFinishedWithinWarmUp}; the setting may then be the fastest
+ * @param finishesWithinWarmUp see {@link PooledRuns#anyFinishedWithinWarmUp}
  */
 public record SettingSummary(
         Setting setting,
@@ -77,6 +77,11 @@ public record SettingSummary(
     /** Whether enough of its runs finished for it to be ranked. */
     public boolean finishes() {
         return finished().suffice();
+    }
+
+    /** Whether nothing hangs, but its warm-up left no figure to trust. It may then be the fastest. */
+    public boolean isUnmeasured() {
+        return finishesWithinWarmUp || (latencies.isEmpty() && !lacksHistograms && finishes());
     }
 
     /** What a table says of it, if it is not ranked. */

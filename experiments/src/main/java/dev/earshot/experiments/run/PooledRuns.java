@@ -73,11 +73,7 @@ public final class PooledRuns {
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
-        if (Double.isNaN(measured.get(Metric.LONGEST_GAP))) {
-            lacksGaps = true;
-        } else {
-            gaps.add(single(run, measured.isFinished(), measured.get(Metric.LONGEST_GAP)));
-        }
+        addGap(run);
         if (measured.histogram().isPresent()) {
             LatencyHistogram latencies = measured.histogram().get();
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
@@ -97,6 +93,16 @@ public final class PooledRuns {
             return;
         }
         parts.add(single(run, decided > 0, decided > 0 ? measured.get(Metric.LATENCY) : (double) limit));
+    }
+
+    /** A run that never got past its warm-up has no gap, unless it hangs. */
+    private void addGap(Run run) {
+        Measurements measured = run.measured();
+        double gap = measured.get(Metric.LONGEST_GAP);
+        lacksGaps |= measured.layout() < 7;
+        if (!Double.isNaN(gap) || !measured.isFinished()) {
+            gaps.add(single(run, measured.isFinished(), Double.isNaN(gap) ? 0 : gap));
+        }
     }
 
     /** The one value that a run adds to a sample. It is only a lower bound if what it measures has not ended. */
@@ -139,7 +145,7 @@ public final class PooledRuns {
         return pool(Rows.LAYOUT);
     }
 
-    /** The longest gap of each run; empty if a run is of a release that did not measure it, or never got past its warm-up. */
+    /** The longest gap of each run; empty if a run is of a release that did not measure it. */
     public Optional<PooledLatencies> gaps() {
         return lacksGaps ? Optional.empty() : PooledLatencies.of(gaps, stall(costsToInstances));
     }

@@ -56,7 +56,7 @@ public final class Tuner {
      *
      * @param summary all runs
      * @param points the runs at each point
-     * @param winner the leader; empty if a claim was false, or no point finished enough runs
+     * @param winner the leader; empty if a claim was false, a point ended within its warm-up, or no point finished enough runs
      * @param ratios of each point that decides to the best
      * @param confirmed whether the winner is as good as every point, and no gap is left that could hide a better one
      */
@@ -104,7 +104,7 @@ public final class Tuner {
         next.forEach(point -> wanted.put(point, PILOT));
         while (true) {
             Summary summary = run(race, wanted, seed);
-            if (summary.broken().isPresent()) {
+            if (summary.broken().isPresent() || summary.settings().stream().anyMatch(SettingSummary::isUnmeasured)) {
                 return new Result(summary, race.points, Optional.empty(), Map.of(), false);
             }
             List<Double> rivals = race.rivals(first);
