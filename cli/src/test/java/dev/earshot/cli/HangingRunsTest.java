@@ -55,6 +55,16 @@ class HangingRunsTest {
         assertThat(compare("goes-on", "hangs").exit()).isEqualTo(1);
     }
 
+    @Test
+    void nor_is_the_faster_of_two_sides_that_hang_called_better() {
+        slowing().with("timeout=15ms").run("--out", "slow");
+        slowing().with("timeout=15ms", "delay=3ms").run("--out", "fast");
+
+        assertThat(compare("slow", "fast", "--ignore", "delay", "--goal", "p50").out())
+                .contains("cannot tell", "too few runs finish", "undecided=1");
+        assertThat(compare("slow", "slow").exit()).isZero();
+    }
+
     /** The coordinator is back after 100 ms, and the instance that it has left waits for its timeouts. */
     @Test
     void a_short_outage_is_ranked_compared_and_tuned_by_the_gap() {

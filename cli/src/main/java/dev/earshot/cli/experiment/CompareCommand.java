@@ -266,6 +266,8 @@ final class CompareCommand extends Question {
     private String remedy(Compared one, CostRatio ratio) {
         if (one.isOneSided()) {
             return "more runs would tell whether one side hangs more often";
+        } else if (!one.second().finished().suffice()) {
+            return "too few runs finish, so raise limit, or mend what makes them hang";
         }
         return one.first().isUnmeasured() || one.second().isUnmeasured()
                 ? "runs ended within their warm-up; run that study again with --replace, or with a shorter warm-up"

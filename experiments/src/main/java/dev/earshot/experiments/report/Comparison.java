@@ -203,7 +203,8 @@ public record Comparison(
             ratios(one).forEach((criterion, ratio) -> {
                 boolean matters =
                         criterion == goal || !one.isPooled() || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
-                boolean hangs = one.isOneSided() && !one.second().finished().suffice();
+                boolean hangs =
+                        !one.second().finished().suffice() && !one.second().repeats(one.first());
                 if (hasTooFewRuns(one, risk) || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
                     open.putIfAbsent(one, ratio);
                 }
