@@ -115,6 +115,19 @@ class StudyFolderTest {
         }
     }
 
+    @Test
+    void added_values_are_read_as_in_a_fresh_study() throws IOException {
+        study("--set", "warm-up=0");
+        Files.writeString(work.resolve("mix.csv"), "metric,value\ncall_duration,7\nbytes_in,900\ncall_duration,8\n");
+
+        assertThat(study("--set", "warm-up=0,2").out())
+                .contains(" instances=32 ")
+                .doesNotContain("0.8.0");
+        assertThat(study("--set", "warm-up=0,2", "--set", "delay=measured(delays.csv, ms),measured(mix.csv, ms)")
+                        .err())
+                .contains("mixes the metrics");
+    }
+
     /** Runs the script of the results in e from another place, after the study's own files are gone. */
     private Path repeated() throws Exception {
         Path sent = Files.move(work.resolve("e"), folder.resolve("sent"));

@@ -73,10 +73,11 @@ public record Experiment(
         return named;
     }
 
-    /** Whether some setting has a warm-up under this rule. */
-    public boolean warmsUp(WarmUpRule rule) {
+    /** Whether some setting has a warm-up that is {@link WarmUpRule#WITHIN} its instances. */
+    public boolean warmsUpWithin() {
         return settings.stream()
-                .anyMatch(setting -> setting.parameters().design().hasWarmUp() && WarmUpRule.of(setting) == rule);
+                .map(setting -> setting.parameters().design())
+                .anyMatch(design -> design.hasWarmUp() && design.warmsUpWithin());
     }
 
     /** The keys that have more than one value. */

@@ -65,6 +65,10 @@ final class ExperimentLoader {
                 kept.contains(Map.entry(Key.RULES, Key.RULES.ifUnnamed()))
                         ? DelayFileRules.RELEASE_0_5
                         : DelayFileRules.STORED_STUDY);
+        if (!Origin.hasFilesOf(out, experiment)) {
+            // a file that the stored runs did not read gets the checks of a new study
+            experiment = read(console, classPath, text.with(LegacyDefaults.under(kept, entries)));
+        }
         for (Map.Entry<Key, String> former : kept) {
             console.err()
                     .println("note: the study in " + folder + " keeps "

@@ -93,7 +93,7 @@ final class RepeatFolder {
                 set(key.word() + "=" + value);
             }
         }
-        if (experiment.warmsUp(WarmUpRule.WITHIN) && text.values(WarmUpRule.KEY).isEmpty()) {
+        if (experiment.warmsUpWithin() && text.values(WarmUpRule.KEY).isEmpty()) {
             set(WarmUpRule.KEY + "=" + WarmUpRule.WITHIN.word());
         }
     }

@@ -3,7 +3,6 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
@@ -262,7 +261,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         if (lacksHistograms()) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }
-        if (experiment.warmsUp(WarmUpRule.WITHIN)) {
+        if (experiment.warmsUpWithin()) {
             notes.add("the warm-up of this study is that of 0.8.0, which uses up instances and can bias the figures;"
                     + " --replace measures them anew, after the warm-up");
         }

@@ -2,6 +2,7 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.LoadedFile;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
@@ -45,7 +46,8 @@ public final class Origin {
         StringBuilder text =
                 new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
         experiment.namedAxes().forEach((key, values) -> line(text, key.word(), values));
-        if (experiment.warmsUp(WarmUpRule.BEFORE)) {
+        if (experiment.namedAxes().containsKey(Key.WARM_UP)
+                && WarmUpRule.of(experiment.settings().get(0)) == WarmUpRule.BEFORE) {
             line(text, WarmUpRule.KEY, WarmUpRule.BEFORE.word());
         }
         if (experiment.settings().stream()
@@ -91,6 +93,15 @@ public final class Origin {
         List<String> lines = lines(folder);
         return value(lines, Key.WARM_UP.word()).isPresent()
                 && value(lines, WarmUpRule.KEY).isEmpty();
+    }
+
+    /** Whether the folder has a study with all the values of the experiment that name a delay file. */
+    public static boolean hasFilesOf(Path folder, Experiment experiment) {
+        List<String> lines = lines(folder);
+        List<LoadedFile> files = experiment.files();
+        return experiment.origins().keySet().stream()
+                .filter(value -> files.stream().anyMatch(file -> value.contains(file.name())))
+                .allMatch(value -> value(lines, CONTENT_OF + value).isPresent());
     }
 
     /** What the lines of an origin say after this name. */
