@@ -176,6 +176,32 @@ class StudyFolderTest {
 
     @DisabledOnOs(OS.WINDOWS)
     @Test
+    void no_copy_of_an_earlier_study_is_left_to_be_read() throws Exception {
+        Path nearer = Files.writeString(work.resolve("delays.csv"), "1\n2\n1\n");
+        study();
+        Files.delete(nearer);
+        study("--replace");
+
+        assertThat(repeated().resolve("repeat/delays.csv")).doesNotExist();
+    }
+
+    @DisabledOnOs(OS.WINDOWS)
+    @Test
+    void a_protocol_beside_the_study_keeps_the_spelling_on_which_its_seeds_depend() throws Exception {
+        Files.copy(
+                Repository.root().resolve("docs/tutorial/tutorial/TwoThirdsVote.java"),
+                work.resolve("my studies/TwoThirdsVote.java"));
+        Files.writeString(
+                work.resolve("my studies/own.yaml"), "protocol: TwoThirdsVote.java\nloss: 0.1\nrepetitions: 2\n");
+
+        assertThat(Ran.in(work, "experiment", "./my studies/own.yaml", "--out", "e")
+                        .exit())
+                .isZero();
+        repeated();
+    }
+
+    @DisabledOnOs(OS.WINDOWS)
+    @Test
     void shards_find_the_same_files_and_their_merge_can_be_repeated() throws Exception {
         study("--shard", "0/1");
 

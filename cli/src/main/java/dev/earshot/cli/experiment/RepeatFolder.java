@@ -45,9 +45,9 @@ final class RepeatFolder {
             return of(console, text);
         }
         RepeatFolder folder = new RepeatFolder(console);
-        file.map(console::resolve).ifPresent(path -> {
-            folder.inputs.add(path);
-            folder.arguments.add(folder.path(path));
+        file.ifPresent(path -> {
+            folder.inputs.add(console.resolve(path));
+            folder.arguments.add(folder.spelling(path));
         });
         settings.forEach(folder::set);
         return folder;
@@ -115,7 +115,7 @@ final class RepeatFolder {
                 continue;
             }
             inputs.add(place);
-            if (text.protocolNames().contains(entry) && Path.of(entry).isAbsolute()) {
+            if (text.protocolNames().contains(entry) && !isSpelledInCopy(Path.of(entry))) {
                 remarks.add("Seeds depend on the path of a protocol, so a copy of " + entry
                         + " gets other random numbers.");
             } else if (!text.protocolNames().contains(entry) && !sources.contains(entry)) {
@@ -143,6 +143,19 @@ final class RepeatFolder {
         with("--set", List.of(setting));
     }
 
+    /** The path of a protocol beside the study file begins as that file's does, and seeds depend on its spelling. */
+    private String spelling(Path studyFile) {
+        return isSpelledInCopy(studyFile) && studyFile.startsWith(".")
+                ? StudyInputs.portable(studyFile)
+                : path(studyFile);
+    }
+
+    /** Whether the path, as it is written, also leads to the copy of its file. */
+    private boolean isSpelledInCopy(Path file) {
+        String written = StudyInputs.portable(file);
+        return written.replaceFirst("^(\\./)+", "").equals(inputs.relative(file));
+    }
+
     private String path(Path file) {
         String path = inputs.relative(file);
         // else it would be read as an option
@@ -160,8 +173,11 @@ final class RepeatFolder {
                 return;
             }
             Files.createDirectories(folder);
-            Files.writeString(
-                    folder.resolve(SCRIPT), RepeatScript.text(version, remarks, inputs.workingDirectory(), arguments));
+            // an earlier copy of a delay file could be found in place of the present one
+            for (Path earlier : RepeatScript.copies(folder.resolve(SCRIPT))) {
+                Files.deleteIfExists(earlier);
+            }
+            Files.writeString(folder.resolve(SCRIPT), RepeatScript.text(version, remarks, inputs, arguments));
             inputs.copyTo(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("the files of the study cannot be copied to " + folder, e);

@@ -1,10 +1,12 @@
 package dev.earshot.cli.experiment;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -14,16 +16,19 @@ import org.jspecify.annotations.NullMarked;
 final class RepeatScript {
     private static final String START = "#!/bin/sh\n# Repeats a study";
 
+    private static final String COPY = "# Copied: ";
+
     private RepeatScript() {}
 
-    /**
-     * @param directory from which the arguments name their files, relative to the script
-     * @param arguments of {@code earshot experiment}
-     */
-    static String text(String version, List<String> remarks, String directory, List<String> arguments) {
+    /** @param arguments of {@code earshot experiment} */
+    static String text(String version, List<String> remarks, StudyInputs inputs, List<String> arguments) {
+        String directory = inputs.workingDirectory();
         return START + " that was run with Earshot " + comment(version) + ".\n"
                 + "# Usage: sh " + RepeatFolder.SCRIPT + " [FOLDER], which gets the results; by default 'repeated'.\n"
                 + remarks.stream().map(remark -> "# " + comment(remark) + "\n").collect(Collectors.joining())
+                + inputs.copies().stream()
+                        .map(copy -> COPY + comment(copy) + "\n")
+                        .collect(Collectors.joining())
                 + """
                 set -e
                 mkdir -p -- "${1:-repeated}"
@@ -45,6 +50,22 @@ final class RepeatScript {
 
     private static String quoted(String word) {
         return word.matches("[\\w./:@%+,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** The copies that a script lists, as far as they are files in its folder. */
+    static List<Path> copies(Path script) throws IOException {
+        if (!isAt(script)) {
+            return List.of();
+        }
+        Path folder = script.resolveSibling(".").toRealPath();
+        List<Path> copies = new ArrayList<>();
+        for (String line : new String(Files.readAllBytes(script), StandardCharsets.UTF_8).split("\n", -1)) {
+            File copy = line.startsWith(COPY) ? new File(folder.toFile(), line.substring(COPY.length())) : null;
+            if (copy != null && copy.isFile() && copy.toPath().toRealPath().startsWith(folder)) {
+                copies.add(copy.toPath());
+            }
+        }
+        return copies;
     }
 
     /** Whether the file is such a script. */

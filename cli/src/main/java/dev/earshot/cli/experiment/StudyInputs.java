@@ -73,7 +73,7 @@ final class StudyInputs {
         return isOnThisDrive(path) ? portable(directory.relativize(path)) : path.toString();
     }
 
-    private static String portable(Path relative) {
+    static String portable(Path relative) {
         return relative.toString().replace(relative.getFileSystem().getSeparator(), "/");
     }
 
@@ -91,6 +91,14 @@ final class StudyInputs {
             }
         }
         return top;
+    }
+
+    /** The places of the copies. */
+    List<String> copies() {
+        Path top = top();
+        return contents.keySet().stream()
+                .map(file -> portable(top.relativize(file)))
+                .toList();
     }
 
     void copyTo(Path folder) throws IOException {
