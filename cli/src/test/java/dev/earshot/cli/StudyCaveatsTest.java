@@ -117,6 +117,37 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void copies_of_one_replay_get_a_note() throws IOException {
+        Files.writeString(folder.resolve("t.csv"), "5\n9\n7\n");
+        Study study = lastVoting().with("instances=9", "repetitions=4");
+        String note = "so they count as one";
+
+        assertThat(study.with("delay=trace(t.csv, ms, every 50ms)")
+                        .run("--out", "same")
+                        .out())
+                .contains(note);
+        assertThat(study.with("delay=trace(t.csv, ms, every 50ms, start random)")
+                        .run("--out", "drawn")
+                        .out())
+                .doesNotContain(note);
+    }
+
+    @Test
+    void a_baseline_is_a_level_line_along_an_argument_that_it_lacks() throws IOException {
+        lastVoting()
+                .with("crash=p0", "timeout=30ms,backoff(initial {20ms, 40ms}, 1, 1s)")
+                .run("--out", "e");
+
+        assertThat(stored("e/plots/along-timeout.initial.csv").lines())
+                .satisfiesExactly(
+                        header -> assertThat(header).contains("timeout.initial in ms"),
+                        left -> assertThat(left).startsWith(",30ms,20,80,"),
+                        right -> assertThat(right).startsWith(",30ms,40,80,"),
+                        left -> assertThat(left).contains("initial *, 1, 1s)\",20,60,"),
+                        right -> assertThat(right).contains("initial *, 1, 1s)\",40,100,"));
+    }
+
+    @Test
     void a_warm_up_that_cannot_end_is_refused() {
         Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
 

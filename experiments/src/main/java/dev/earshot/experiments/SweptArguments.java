@@ -63,9 +63,8 @@ final class SweptArguments {
         GridAxis axis = axes.get(0);
         if (!axis.spans(Objects.requireNonNull(values.get(axis.key())).size())) {
             throw new IllegalArgumentException(
-                    "not every value of " + axis.key().word() + " sweeps " + name
-                            + " over the same list; give them all that list, or write x: "
-                            + axis.key().word());
+                    "not every value of " + axis.key().word() + " sweeps " + name + " over the same list; with x: "
+                            + axis.key().word() + ", the plot along-" + axis.name() + " draws the others as baselines");
         }
         return axis;
     }

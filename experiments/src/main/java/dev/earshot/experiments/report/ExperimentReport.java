@@ -18,7 +18,8 @@ public final class ExperimentReport {
      * @param environment further information, shown unchanged
      */
     public static void write(Summary summary, Path folder, Map<String, String> environment) {
-        Map<String, Plot> plots = TimeSeriesPlots.of(summary);
+        Map<String, Plot> plots = ArgumentPlots.of(summary);
+        plots.putAll(TimeSeriesPlots.of(summary));
         plots.putAll(Plots.of(summary));
         Plot main = MainPlot.of(summary, plots);
         try {

@@ -24,7 +24,7 @@ final class OutdatedPlots {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.{svg,csv}")) {
             for (Path file : files) {
                 String name = file.getFileName().toString().replaceFirst("\\.[a-z]+$", "");
-                if (!present.contains(name) && kinds.contains(kind(name))) {
+                if (!present.contains(name) && (kinds.contains(kind(name)) || ArgumentPlots.isName(name))) {
                     Files.delete(file);
                 }
             }

@@ -76,14 +76,7 @@ final class Plots {
         this.x = experiment.x();
         this.lacksHistograms = summary.lacksHistograms();
         this.xs = x.values();
-        // a warm-up is a number of instances or a time, and the two share no scale
-        this.numeric = xs.stream().allMatch(text -> number(text).isPresent())
-                && xs.stream()
-                                .filter(text -> !text.equals("0"))
-                                .map(Plots::isTime)
-                                .distinct()
-                                .count()
-                        <= 1;
+        this.numeric = isNumeric(xs);
         this.layout = new PlotLayout(experiment);
         for (SettingSummary setting : summary.settings()) {
             facets.computeIfAbsent(place(setting, layout.fileKeys()), key -> new LinkedHashMap<>())
@@ -154,7 +147,7 @@ final class Plots {
                     Quantity.TIMED_OUT,
                     facet.getValue(),
                     Plots::closedByTimeout,
-                    1.0);
+                    null);
             along(
                     "good" + file,
                     "Part of the instances in which a good phase was seen" + of,
@@ -247,7 +240,7 @@ final class Plots {
         return setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis);
     }
 
-    private static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
+    static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
         return setting.sample(statistic)
                 .map(pool -> pool.isLowerBound(statistic) && !setting.finishes()
                         ? Interval.unbounded(Double.POSITIVE_INFINITY)
@@ -288,19 +281,40 @@ final class Plots {
     }
 
     private Plot plot(String title, Quantity quantity) {
-        boolean time = numeric && xs.stream().anyMatch(Plots::isTime);
-        Plot plot = new Plot(title, x.name() + (time ? " in ms" : ""), quantity.column).namingY(quantity.axis);
+        Plot plot = new Plot(title, heading(x), quantity.column).namingY(quantity.axis);
         if (x.key() == Key.N) {
             plot.namingX("number of processes, n");
         }
         if (!numeric) {
             return plot.over(xs);
         }
-        double[] values = xs.stream()
+        return spansDecade(xs) ? plot.logarithmicX() : plot;
+    }
+
+    /** Whether the values lie on one scale. A warm-up is a number of instances or a time, and the two share none. */
+    static boolean isNumeric(List<String> values) {
+        return values.stream().allMatch(text -> number(text).isPresent())
+                && values.stream()
+                                .filter(text -> !text.equals("0"))
+                                .map(Plots::isTime)
+                                .distinct()
+                                .count()
+                        <= 1;
+    }
+
+    /** The name of the axis, with the unit if its values are times. */
+    static String heading(GridAxis axis) {
+        boolean time = isNumeric(axis.values()) && axis.values().stream().anyMatch(Plots::isTime);
+        return axis.name() + (time ? " in ms" : "");
+    }
+
+    /** Whether these numeric values are above 0, and differ tenfold. */
+    static boolean spansDecade(List<String> texts) {
+        double[] values = texts.stream()
                 .mapToDouble(text -> number(text).orElseThrow())
                 .sorted()
                 .toArray();
-        return values[0] > 0 && values[values.length - 1] / values[0] >= 10 ? plot.logarithmicX() : plot;
+        return values[0] > 0 && values[values.length - 1] / values[0] >= 10;
     }
 
     private static boolean isTime(String text) {
@@ -346,7 +360,7 @@ final class Plots {
     }
 
     /** A time in milliseconds, or a number. */
-    private static Optional<Double> number(String text) {
+    static Optional<Double> number(String text) {
         try {
             return Optional.of(NamedValues.span(text).toNanos() / 1e6);
         } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -7,6 +8,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
@@ -87,6 +89,17 @@ public record SettingSummary(
     /** What a table says of it, if it is not ranked. */
     public String whyLeftOut() {
         return "left out" + (finishes() ? "" : ": " + finished().text());
+    }
+
+    /** Whether it replays a trace, which suggests a sample, but its runs all have the same latencies. */
+    boolean replaysOneRun() {
+        return runs.size() > 1
+                && setting.texts().get(Key.DELAY).contains("trace(")
+                && runs.stream()
+                                .map(run -> run.measured().histogram().map(LatencyHistogram::text))
+                                .distinct()
+                                .count()
+                        == 1;
     }
 
     /** Whether its load has steps, and its runs are known to stop proposing before the first. */

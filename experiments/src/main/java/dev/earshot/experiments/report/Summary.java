@@ -282,6 +282,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         if (settings.stream().anyMatch(it -> ColdStart.isMeasured(it.setting().texts()::get))) {
             notes.add(ColdStart.NOTE);
         }
+        if (settings.stream().anyMatch(SettingSummary::replaysOneRun)) {
+            notes.add("all runs of some settings have the same latencies, so they count as one; give a trace the option"
+                    + " 'start random', or add a random fault or load");
+        }
         if (settings.stream().anyMatch(SettingSummary::endsBeforeLoadSteps)) {
             notes.add("runs ended before the first step of their load; give a duration that includes the steps");
         }
