@@ -34,7 +34,7 @@ final class ArgumentPlots {
         GridAxis x = summary.experiment().x();
         Map<String, Plot> plots = new LinkedHashMap<>();
         for (GridAxis argument : summary.experiment().arguments()) {
-            if (argument.key() == x.key() && x.argument().isEmpty() && Plots.isNumeric(argument.values())) {
+            if (argument.key() == x.key() && x.argument().isEmpty() && AxisValues.isNumeric(argument.values())) {
                 plot(summary, argument).ifPresent(plot -> plots.put(PREFIX + argument.name(), plot));
             }
         }
@@ -63,8 +63,11 @@ final class ArgumentPlots {
         }
         LatencyStatistic goal = experiment.goal();
         Plot plot = new Plot(
-                        "The " + goal.words() + " along " + argument.name() + " · bars are 95 % confidence intervals",
-                        Plots.heading(argument),
+                        "The " + goal.words() + " along " + argument.name() + " · bars are 95 % confidence intervals"
+                                + (summary.settings().stream().anyMatch(Ranking::violates)
+                                        ? "; ! " + Ranking.VIOLATES
+                                        : ""),
+                        AxisValues.heading(argument),
                         "ms")
                 .namingY(goal.words() + " in ms");
         panels.forEach((panel, lines) -> {
@@ -72,7 +75,7 @@ final class ArgumentPlots {
             lines.forEach((name, settings) ->
                     plot.line(panel, name, LineStyle.numbered(names.indexOf(name)), points(settings, argument, goal)));
         });
-        return Optional.of(Plots.spansDecade(argument.values()) ? plot.logarithmicX() : plot);
+        return Optional.of(AxisValues.spansDecade(argument.values()) ? plot.logarithmicX() : plot);
     }
 
     private static boolean isBaseline(SettingSummary setting, GridAxis argument) {
@@ -87,7 +90,11 @@ final class ArgumentPlots {
             String mark = Ranking.violates(setting) ? "!" : "";
             Plots.pooled(setting, goal)
                     .ifPresent(figure -> places.forEach(place -> points.add(new Point(
-                            Plots.number(place).orElseThrow(), figure.estimate(), figure.low(), figure.high(), mark))));
+                            AxisValues.number(place).orElseThrow(),
+                            figure.estimate(),
+                            figure.low(),
+                            figure.high(),
+                            mark))));
         }
         points.sort(Comparator.comparingDouble(Point::x));
         return points;

@@ -11,7 +11,6 @@ import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
-import dev.earshot.runtime.notation.NamedValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +75,7 @@ final class Plots {
         this.x = experiment.x();
         this.lacksHistograms = summary.lacksHistograms();
         this.xs = x.values();
-        this.numeric = isNumeric(xs);
+        this.numeric = AxisValues.isNumeric(xs);
         this.layout = new PlotLayout(experiment);
         for (SettingSummary setting : summary.settings()) {
             facets.computeIfAbsent(place(setting, layout.fileKeys()), key -> new LinkedHashMap<>())
@@ -281,44 +280,14 @@ final class Plots {
     }
 
     private Plot plot(String title, Quantity quantity) {
-        Plot plot = new Plot(title, heading(x), quantity.column).namingY(quantity.axis);
+        Plot plot = new Plot(title, AxisValues.heading(x), quantity.column).namingY(quantity.axis);
         if (x.key() == Key.N) {
             plot.namingX("number of processes, n");
         }
         if (!numeric) {
             return plot.over(xs);
         }
-        return spansDecade(xs) ? plot.logarithmicX() : plot;
-    }
-
-    /** Whether the values lie on one scale. A warm-up is a number of instances or a time, and the two share none. */
-    static boolean isNumeric(List<String> values) {
-        return values.stream().allMatch(text -> number(text).isPresent())
-                && values.stream()
-                                .filter(text -> !text.equals("0"))
-                                .map(Plots::isTime)
-                                .distinct()
-                                .count()
-                        <= 1;
-    }
-
-    /** The name of the axis, with the unit if its values are times. */
-    static String heading(GridAxis axis) {
-        boolean time = isNumeric(axis.values()) && axis.values().stream().anyMatch(Plots::isTime);
-        return axis.name() + (time ? " in ms" : "");
-    }
-
-    /** Whether these numeric values are above 0, and differ tenfold. */
-    static boolean spansDecade(List<String> texts) {
-        double[] values = texts.stream()
-                .mapToDouble(text -> number(text).orElseThrow())
-                .sorted()
-                .toArray();
-        return values[0] > 0 && values[values.length - 1] / values[0] >= 10;
-    }
-
-    private static boolean isTime(String text) {
-        return text.matches(".*[smh]");
+        return AxisValues.spansDecade(xs) ? plot.logarithmicX() : plot;
     }
 
     /** The ratio of the largest figure to the smallest. */
@@ -356,20 +325,7 @@ final class Plots {
 
     private double at(SettingSummary setting) {
         String text = x.valueIn(setting.setting());
-        return numeric ? number(text).orElseThrow() : xs.indexOf(text);
-    }
-
-    /** A time in milliseconds, or a number. */
-    static Optional<Double> number(String text) {
-        try {
-            return Optional.of(NamedValues.span(text).toNanos() / 1e6);
-        } catch (IllegalArgumentException e) {
-            try {
-                return Optional.of(NamedValues.number(text));
-            } catch (IllegalArgumentException none) {
-                return Optional.empty();
-            }
-        }
+        return numeric ? AxisValues.number(text).orElseThrow() : xs.indexOf(text);
     }
 
     /** How often each predicate held, for each line of the facet if there are few. */
