@@ -10,6 +10,7 @@ import dev.earshot.experiments.LoadedFile;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.file.ExperimentFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -67,8 +68,7 @@ final class RepeatFolder {
         addDefaults(experiment, text);
         addCode(text, classes);
         for (LoadedFile file : experiment.files()) {
-            if (file.path().isAbsolute() && file.path().toString().equals(file.name())
-                    || file.name().startsWith("~")) {
+            if (new File(file.name()).isAbsolute() || file.name().startsWith("~")) {
                 remarks.add("It reads " + file.name() + ", which is not copied, since it is named by that very path.");
             } else {
                 inputs.add(file.path());
