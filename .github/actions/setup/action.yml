@@ -9,7 +9,7 @@ runs:
         distribution: temurin
         java-version: 25
         cache: maven
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
