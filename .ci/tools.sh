@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What .ci/builds and .ci/windows share. Loading it enters a temporary folder, $work.
+# What .ci/builds, .ci/manual and .ci/windows share. Loading it enters a temporary folder, $work.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 tools=$root/target/tools
 mkdir -p "$tools"

@@ -109,6 +109,18 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
+                <id>manual</id>
+                <goals><goal>run</goal></goals>
+                <phase>prepare-package</phase>
+                <configuration>
+                  <target>
+                    <exec executable="${project.basedir}/../../.ci/manual" failonerror="true">
+                      <arg file="${project.build.directory}/manual"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
                 <id>central</id>
                 <goals><goal>run</goal></goals>
                 <phase>package</phase>

@@ -25,6 +25,8 @@
     </fileSet>
     <fileSet><directory>src/main/licenses</directory><outputDirectory>lib/earshot/licenses</outputDirectory></fileSet>
     <fileSet><directory>../../target/repository</directory><outputDirectory>lib/earshot/repository</outputDirectory></fileSet>
+    <!-- only the profile release builds it -->
+    <fileSet><directory>target/manual</directory><outputDirectory>share/doc/earshot/html</outputDirectory></fileSet>
     <fileSet>
       <directory>../..</directory>
       <outputDirectory>share/doc/earshot</outputDirectory>

@@ -46,7 +46,10 @@ import picocli.CommandLine.Option;
             "  1  a claim is refuted by an executed run",
             "  2  undecided, or the budget is used up",
             "  3  bad input: an option, name, file or protocol",
-            "  4  internal error"
+            "  4  internal error",
+            "",
+            "The manual is in share/doc/earshot of the installation, by default under ~/.local.",
+            "Open html/index.html there, or docs/README.md."
         })
 final class Commands {
     /** The options that are answered without any command. */

@@ -41,7 +41,7 @@ class StagesTest {
     private static final List<List<String>> GROUPS = List.of(
             List.of(FORMAT, "lint-scripts", "previous-release"),
             List.of(BUILD),
-            List.of("neighbours", "builds surefire_2_22 surefire_3_5", JDK),
+            List.of("neighbours", "builds surefire_2_22 surefire_3_5", "manual", JDK),
             List.of("previous-release", SLOW),
             List.of(HEAVY));
 
@@ -63,7 +63,7 @@ class StagesTest {
         for (String tool : List.of("mvn", "cvc5", "chromedriver", "redis-server", "gradle")) {
             standIn(home.resolve("bin").resolve(tool));
         }
-        for (String script : List.of("lint-scripts", "previous-release", "neighbours", "builds", "heavy")) {
+        for (String script : List.of("lint-scripts", "previous-release", "neighbours", "builds", "manual", "heavy")) {
             standIn(clone.resolve(".ci").resolve(script));
         }
         Path jdk = home.resolve(".sdkman/candidates/java/99");
@@ -173,14 +173,15 @@ class StagesTest {
 
         assertThat(help.printed()).startsWith("Usage: .ci/run ");
         assertThat(list.printed().lines().map(line -> line.split(" ")[0]))
-                .containsExactly("format", "previous", "build", "neighbours", "adoption", "jdk", "slow", "heavy");
+                .containsExactly(
+                        "format", "previous", "build", "neighbours", "adoption", "manual", "jdk", "slow", "heavy");
         assertThat(List.of(help, list))
                 .allMatch(ran -> ran.exit() == 0 && ran.calls().isEmpty());
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
                         "error: 'biuld' is neither an option nor a stage; the stages are format, previous, build,"
-                                + " neighbours, adoption, jdk, slow, heavy\n",
+                                + " neighbours, adoption, manual, jdk, slow, heavy\n",
                         List.of()));
     }
 
