@@ -97,7 +97,7 @@ class RecoveryStudyTest {
                 .containsExactly("none");
         assertThatThrownBy(() -> run(keys + "repetitions: 3", "whole"))
                 .isInstanceOf(BadExperimentException.class)
-                .hasMessageContaining("has the runs of another experiment: only that one has 'journal: [none, 1ms]'");
+                .hasMessageContaining("has runs with journal: 1ms, a value that this study lacks");
     }
 
     @Test
