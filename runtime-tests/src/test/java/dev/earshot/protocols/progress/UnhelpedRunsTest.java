@@ -136,7 +136,7 @@ class UnhelpedRunsTest {
     @Tag("medium")
     @Test
     void runs_without_counted_help_have_the_latencies_of_plain_rounds() {
-        assertThat(unexplained(RuleSet.DEFAULT.row(), 250, ResultOrigins::isHelped))
+        assertThat(unexplained(RuleSet.DEFAULT.row(), 250, UnhelpedRunsTest::isHelped))
                 .isEmpty();
     }
 
@@ -151,6 +151,10 @@ class UnhelpedRunsTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.8", "0.8 - quiet - telling", "0.7"})
     void so_do_many_also_under_other_rules(String rules) {
-        assertThat(unexplained(rules, 700, ResultOrigins::isHelped)).isEmpty();
+        assertThat(unexplained(rules, 700, UnhelpedRunsTest::isHelped)).isEmpty();
+    }
+
+    private static boolean isHelped(ResultOrigins origins) {
+        return origins.overridden() + origins.fellBack() + origins.told() > 0;
     }
 }
