@@ -127,7 +127,7 @@ class InstanceEndTest {
         study.run("--out", "e", "--shard", "1/2");
 
         assertThat(Ran.in(folder, "merge", "e").out()).isEqualTo(whole.replace("whole/", "e/"));
-        assertThat(study.with("end=all").run("--out", "whole").err()).contains("has the runs of another experiment");
+        assertThat(study.with("end=all").run("--out", "whole").err()).contains("has runs with end: majority");
     }
 
     /** Nobody hears p2, so a closed loop that waited for it would not get beyond its first instance. */
