@@ -147,7 +147,9 @@ public final class Measurements {
 
     /** Whether nothing hangs: the run decided all that it proposed, or was still deciding at its limit. */
     public boolean isFinished() {
-        return get(Metric.DECIDED) >= get(Metric.PROPOSED) || get(Metric.CUT_OFF) > 0;
+        // a stored file need not have this column, and every run proposes something
+        double proposed = Double.isNaN(get(Metric.PROPOSED)) ? 1 : get(Metric.PROPOSED);
+        return get(Metric.DECIDED) >= proposed || get(Metric.CUT_OFF) > 0;
     }
 
     /** How many instances the run was to have, with a warm-up that came before these. */
