@@ -120,7 +120,7 @@ class StudyCaveatsTest {
     void copies_of_one_replay_get_a_note() throws IOException {
         Files.writeString(folder.resolve("t.csv"), "5\n9\n7\n");
         Study study = lastVoting().with("instances=9", "repetitions=4");
-        String note = "so they count as one";
+        String note = "so they say no more than one run";
 
         assertThat(study.with("delay=trace(t.csv, ms, every 50ms)")
                         .run("--out", "same")

@@ -283,8 +283,8 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             notes.add(ColdStart.NOTE);
         }
         if (settings.stream().anyMatch(SettingSummary::replaysOneRun)) {
-            notes.add("all runs of some settings have the same latencies, so they count as one; give a trace the option"
-                    + " 'start random', or add a random fault or load");
+            notes.add("all runs of some settings have the same latencies, so they say no more than one run;"
+                    + " give a trace the option 'start random', or add a random fault or load");
         }
         if (settings.stream().anyMatch(SettingSummary::endsBeforeLoadSteps)) {
             notes.add("runs ended before the first step of their load; give a duration that includes the steps");
