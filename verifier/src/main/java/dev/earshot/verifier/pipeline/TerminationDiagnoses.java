@@ -59,7 +59,8 @@ final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
             return TerminationDiagnosis.undecided(phases.name(), "a quick check does not search", "verify it in full");
         }
         context.progress.diagnosing(phases.name());
-        TerminationFindings findings = new TerminationFindings(phases);
+        TerminationFindings findings =
+                new TerminationFindings(phases, !context.instances.parameters().isEmpty());
         try {
             search(findings);
         } catch (ProtocolException | IllegalArgumentException e) {

@@ -7,6 +7,7 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
@@ -72,6 +73,20 @@ class TerminationDiagnosesTest {
         @Override
         boolean needsThird() {
             return n() > 5;
+        }
+    }
+
+    static final class SlowerIfPatient extends Cautious {
+        @Parameter("any")
+        final int patience;
+
+        SlowerIfPatient(int patience) {
+            this.patience = patience;
+        }
+
+        @Override
+        boolean needsThird() {
+            return patience > 9;
         }
     }
 
@@ -175,6 +190,17 @@ class TerminationDiagnosesTest {
                         "2 times do not suffice for n=6",
                         "for n=1 to 5 with 2 input values; that is not proved for all n");
         assertThat(answer.headline()).doesNotStartWith("the good rounds suffice");
+    }
+
+    @Test
+    void a_number_that_only_a_search_backs_is_said_to_be_for_small_parameters() {
+        Protocol<SlowerIfPatient> protocol = Protocol.of(() -> new SlowerIfPatient(10), spec -> {
+            spec.reachable("never, so that no number is proved", g -> g.exists(p -> p.twice && !p.once));
+            spec.termination("ends").when(PerRound.nonEmpty()).then("done", Consensus.allDecided());
+        });
+
+        assertThat(answer(protocol).headline())
+                .endsWith("with 2 input values and small parameters, the good rounds suffice if they come 2 times");
     }
 
     @Test

@@ -15,9 +15,14 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param n the size of the group
  * @param values how many input values were tried; empty if they are known to be all there are
+ * @param hasSmallParameters whether small values of the parameters stand for all that the claim is about
  */
 @NullMarked
-record SearchScope(int n, OptionalInt values) {
+record SearchScope(int n, OptionalInt values, boolean hasSmallParameters) {
+    SearchScope(int n, OptionalInt values) {
+        this(n, values, false);
+    }
+
     /** @param asked the number of values in the options of the search, of which a record makes more */
     static SearchScope of(Inputs inputs, int asked, int n) {
         int tried = inputs.domain(asked, n).size();
@@ -28,14 +33,18 @@ record SearchScope(int n, OptionalInt values) {
         return new SearchScope(n, areAll ? OptionalInt.empty() : OptionalInt.of(tried));
     }
 
+    SearchScope withSmallParameters() {
+        return new SearchScope(n, values, true);
+    }
+
     /** As in "n=1 to 3 with 2 input values". The scopes are in ascending order of their sizes. */
     static String text(Collection<SearchScope> scopes) {
-        Map<String, List<Integer>> byValues = scopes.stream()
+        Map<String, List<Integer>> byRestrictions = scopes.stream()
                 .collect(Collectors.groupingBy(
-                        SearchScope::withValues,
+                        SearchScope::restrictions,
                         LinkedHashMap::new,
                         Collectors.mapping(SearchScope::n, Collectors.toList())));
-        return byValues.entrySet().stream()
+        return byRestrictions.entrySet().stream()
                 .map(entry -> sizes(entry.getValue()) + entry.getKey())
                 .collect(Collectors.joining(" and "));
     }
@@ -50,6 +59,12 @@ record SearchScope(int n, OptionalInt values) {
         return values.isEmpty()
                 ? ""
                 : " with " + values.getAsInt() + (values.getAsInt() == 1 ? " input value" : " input values");
+    }
+
+    private String restrictions() {
+        return hasSmallParameters
+                ? withValues() + (values.isEmpty() ? " with" : " and") + " small parameters"
+                : withValues();
     }
 
     private static String sizes(List<Integer> sizes) {

@@ -30,6 +30,7 @@ public final class TerminationFindings {
     private static final String OUT_OF_BUDGET = "the budget ran out";
 
     private final GoodPhases<?> phases;
+    private final boolean hasSmallParameters;
     private final TerminationWording wording;
     private final RepetitionCounts counts = new RepetitionCounts();
     private final SearchedGroups stable = new SearchedGroups();
@@ -55,9 +56,19 @@ public final class TerminationFindings {
     /** Why a group was not searched. */
     private Optional<String> skipped = Optional.empty();
 
-    /** No findings yet. */
+    /** No findings yet, on a question about just the values of the parameters that will be searched. */
     public TerminationFindings(GoodPhases<?> phases) {
+        this(phases, false);
+    }
+
+    /**
+     * No findings yet.
+     *
+     * @param hasSmallParameters whether the question is about all values of parameters, of which only small ones are searched
+     */
+    public TerminationFindings(GoodPhases<?> phases, boolean hasSmallParameters) {
         this.phases = phases;
+        this.hasSmallParameters = hasSmallParameters;
         this.wording = new TerminationWording(phases);
     }
 
@@ -74,7 +85,8 @@ public final class TerminationFindings {
                 && protocol.spec().terminations().stream()
                         .anyMatch(it -> it.name().equals(phases.name())
                                 && protocol.telling().results().goal(it).isPresent());
-        SearchScope scope = SearchScope.of(protocol.inputs(), options.values(), options.n());
+        SearchScope ofInputs = SearchScope.of(protocol.inputs(), options.values(), options.n());
+        SearchScope scope = hasSmallParameters ? ofInputs.withSmallParameters() : ofInputs;
         found.repetitions().ifPresent(it -> add(it, scope, isWhole));
         found.stable().ifPresent(it -> add(it, scope, isWhole));
         found.stopped().ifPresent(why -> {
