@@ -126,6 +126,9 @@ final class Heavy {
         if (Runtime.version().feature() >= 23) {
             command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         }
+        if (System.getenv("EARSHOT_HUGE_PAGES") != null) {
+            command.add("-XX:+UseTransparentHugePages");
+        }
         command.addAll(List.of("-XX:+UseSerialGC", "-Dearshot.test.full=true", "-Dbasedir=" + base));
         command.addAll(List.of("-cp", String.join(File.pathSeparator, path), WorkerMain.class.getName()));
         ProcessBuilder jvm = new ProcessBuilder(command).directory(base.toFile());
