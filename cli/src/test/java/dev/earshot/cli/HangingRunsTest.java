@@ -44,6 +44,17 @@ class HangingRunsTest {
     }
 
     @Test
+    void one_run_that_hangs_makes_a_lower_bound_of_the_mean_and_not_of_the_median() {
+        Study study = lastVoting().with("loss=0.002", "timeout=1s,2s", "limit=100ms", "repetitions=300");
+
+        study.run("--out", "mean");
+        study.with("goal=p50").run("--out", "median");
+
+        assertThat(folder.resolve("mean/plots/main.svg")).content().contains("a lower bound");
+        assertThat(folder.resolve("median/plots/main.svg")).content().doesNotContain("a lower bound");
+    }
+
+    @Test
     void a_comparison_never_favours_the_side_that_hangs() {
         slowing().with("timeout=15ms").run("--out", "hangs");
         slowing().with("timeout=100ms").run("--out", "goes-on");

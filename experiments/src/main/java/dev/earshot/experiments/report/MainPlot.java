@@ -31,12 +31,12 @@ final class MainPlot {
             this.meaning = meaning;
         }
 
-        boolean appliesTo(SettingSummary setting) {
+        boolean appliesTo(SettingSummary setting, LatencyStatistic goal) {
             return switch (this) {
                 case LOWER_BOUND ->
                     setting.finishes()
-                            && setting.latencies()
-                                    .filter(pool -> pool.isLowerBound(LatencyStatistic.MEAN))
+                            && setting.sample(goal)
+                                    .filter(pool -> pool.isLowerBound(goal))
                                     .isPresent();
                 case VIOLATES -> Ranking.violates(setting);
             };
@@ -64,12 +64,13 @@ final class MainPlot {
     }
 
     private static Plot latency(Summary summary) {
+        LatencyStatistic goal = summary.experiment().goal();
         PlotLayout layout = new PlotLayout(summary.experiment());
         Map<String, List<SettingSummary>> panels = grouped(summary.settings(), layout.mainPanelKeys());
         List<SettingSummary> shown =
                 panels.values().stream().limit(MAX_PANELS).flatMap(List::stream).toList();
         String legend = Stream.of(Mark.values())
-                .filter(mark -> shown.stream().anyMatch(mark::appliesTo))
+                .filter(mark -> shown.stream().anyMatch(setting -> mark.appliesTo(setting, goal)))
                 .map(mark -> "; " + mark.sign + " " + mark.meaning)
                 .collect(Collectors.joining());
         String title = figure(summary)
@@ -79,7 +80,8 @@ final class MainPlot {
                 + (summary.lacksHistograms() ? ", over the medians of runs" : "")
                 + " · bars are 95 % confidence intervals" + legend
                 + (panels.size() > MAX_PANELS ? " · the first " + MAX_PANELS + " of " + panels.size() + " panels" : "");
-        return new Plots(summary).markedLatency(title, grouped(shown, layout.others()), MainPlot::marks);
+        return new Plots(summary)
+                .markedLatency(title, grouped(shown, layout.others()), setting -> marks(setting, goal));
     }
 
     private static String figure(Summary summary) {
@@ -97,9 +99,9 @@ final class MainPlot {
                 .collect(Collectors.groupingBy(it -> Plots.place(it, axes), LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static String marks(SettingSummary setting) {
+    private static String marks(SettingSummary setting, LatencyStatistic goal) {
         return Stream.of(Mark.values())
-                .filter(mark -> mark.appliesTo(setting))
+                .filter(mark -> mark.appliesTo(setting, goal))
                 .map(mark -> mark.sign)
                 .collect(Collectors.joining());
     }
