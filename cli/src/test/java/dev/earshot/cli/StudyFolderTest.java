@@ -80,6 +80,7 @@ class StudyFolderTest {
         assertThat(work.resolve("e/repeat/my studies/Steps.java")).content().contains("(1 + ");
 
         Files.writeString(work.resolve("e/plots/paper.svg"), "mine");
+        Files.copy(work.resolve("e/plots/latency.svg"), work.resolve("e/plots/latency-2.svg"));
         assertThat(study("--replace").exit()).isZero();
         Ran.in(work, "experiment", STUDY, "--out", "fresh");
 
@@ -87,6 +88,7 @@ class StudyFolderTest {
         assertThat(work.resolve("e/runs.csv")).content().isNotEqualTo(before);
         assertThat(work.resolve("e/instances.csv")).doesNotExist();
         assertThat(work.resolve("e/plots/paper.svg")).hasContent("mine");
+        assertThat(work.resolve("e/plots/latency-2.svg")).exists();
     }
 
     @Test

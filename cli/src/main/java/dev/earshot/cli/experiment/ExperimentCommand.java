@@ -28,6 +28,7 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.report.ExperimentReport;
+import dev.earshot.experiments.report.OutdatedPlots;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.InstanceCsv;
@@ -181,6 +182,7 @@ public final class ExperimentCommand extends Question implements Shardable {
     private static void discard(Path out) {
         try {
             if (Origin.hasStudy(out)) {
+                OutdatedPlots.delete(out);
                 Files.deleteIfExists(out.resolve("report.html"));
                 Files.deleteIfExists(out.resolve("summary.json"));
                 ExperimentRunner.discard(out);

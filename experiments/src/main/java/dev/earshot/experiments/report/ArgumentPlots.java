@@ -2,7 +2,6 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
-import dev.earshot.experiments.Key;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Plot.Point;
@@ -39,11 +38,6 @@ final class ArgumentPlots {
             }
         }
         return plots;
-    }
-
-    /** Whether such a plot can have this name. */
-    static boolean isName(String name) {
-        return Key.words().stream().anyMatch(key -> name.matches(PREFIX + key + "\\.[\\w-]+"));
     }
 
     /** Empty if it would have too many lines or panels. */

@@ -24,10 +24,10 @@ public final class ExperimentReport {
         Plot main = MainPlot.of(summary, plots);
         try {
             Path pictures = Files.createDirectories(folder.resolve("plots"));
+            OutdatedPlots.delete(folder);
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
                 save(plot.getValue(), pictures, plot.getKey());
             }
-            OutdatedPlots.delete(pictures, plots.keySet());
             save(main, pictures, "main");
             AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, main, plots, environment));
         } catch (IOException e) {

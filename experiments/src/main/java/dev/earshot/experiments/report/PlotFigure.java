@@ -3,6 +3,7 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Svg;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +15,14 @@ final class PlotFigure {
 
     private static final int LARGE_WIDTH = 760;
 
+    private static final Pattern NAME = Pattern.compile("<figure id=\"plot-([\\w.-]+)\">");
+
     private PlotFigure() {}
+
+    /** The names of the plots of a page. */
+    static List<String> namesIn(String page) {
+        return NAME.matcher(page).results().map(figure -> figure.group(1)).toList();
+    }
 
     static String of(String name, Plot plot) {
         return figure(name, plot, panels("panels", plot.panelSvgs(PANEL_WIDTH)));

@@ -29,9 +29,6 @@ final class Plots {
     private static final String GAP = "gap";
     private static final String AFTER_CHANGE = "after-change";
 
-    /** The plots that only some studies have. */
-    static final List<String> OPTIONAL = List.of(GAP, AFTER_CHANGE);
-
     private static final int STEPS = 200;
 
     /** Figures that differ by more than this factor get a logarithmic axis. */

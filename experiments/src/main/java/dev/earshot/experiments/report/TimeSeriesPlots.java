@@ -18,7 +18,6 @@ final class TimeSeriesPlots {
     static final String LATENCY = "latency-over-time";
     private static final String THROUGHPUT = "throughput-over-time";
     private static final String TIMEOUT = "timeout-over-time";
-    static final List<String> NAMES = List.of(LATENCY, THROUGHPUT, TIMEOUT);
 
     private TimeSeriesPlots() {}
 
