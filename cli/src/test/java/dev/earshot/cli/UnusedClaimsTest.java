@@ -20,6 +20,8 @@ class UnusedClaimsTest {
             " public void specify(Spec<Still> s) { s.property(\"of \" + this, g -> true); } ";
     private static final String BOUND = "record Bound(String name, int k) implements Specification<Still> {"
             + " public void specify(Spec<Still> s) { s.property(name, g -> g.forAll(p -> p.x <= k)); } }";
+    private static final String LIVE = " record Live(String name, int k) implements Specification<Still> {"
+            + " public void specify(Spec<Still> s) { s.termination(name).then(\"done\", g -> true).times(k); } }";
     private static final String CLASS = "class More implements Specification<Still> {" + SPECIFY;
     private static final String SINGLETON = CLASS + "static final More ONE = new More(); ";
     private static final String ENUM = "enum More implements Specification<Still> { ONE {" + SPECIFY + "} }";
@@ -152,6 +154,53 @@ class UnusedClaimsTest {
         assertUnused("own.Still.MORE", StillSource.sample(folder, "own/Still.java", "--classpath", "far/Use.java"));
     }
 
+    @Test
+    void a_termination_is_not_stated_just_because_its_line_has_run() throws IOException {
+        String slow = "new Live(\"slow\", 2).specify(spec);";
+
+        assertUnused(".more", sampled("static final Live more = new Live(\"fast\", 1);", slow, LIVE));
+        assertExit(0, sampled("static final Live more = new Live(\"same\", 2);", slow, LIVE));
+    }
+
+    @Test
+    void a_value_in_an_inherited_field_tells_two_claims_apart() throws IOException {
+        Ran ran = sampled("static final Low more = new Low(0);", "new Low(1).specify(spec);", """
+                class Limit { int k; }
+                class Low extends Limit implements Specification<Still> {
+                    Low(int k) { this.k = k; }
+                    public void specify(Spec<Still> s) { s.property("below " + k, g -> g.forAll(p -> p.x <= k)); }
+                }
+                """);
+
+        assertUnused(".more", ran);
+    }
+
+    @Test
+    void a_field_that_only_selects_claims_does_not_tell_them_apart() throws IOException {
+        Ran ran = sampled("static final Kit fewer = new Kit(false);", "new Kit(true).specify(spec);", """
+                record Kit(boolean all) implements Specification<Still> {
+                    boolean isSane() { return true; }
+                    public void specify(Spec<Still> s) {
+                        s.property("sane", g -> isSane());
+                        if (all()) s.property("more", g -> true);
+                    }
+                }
+                """);
+
+        assertExit(0, ran);
+    }
+
+    @Test
+    void an_unused_method_cannot_switch_a_false_claim_off() throws IOException {
+        Ran ran = sampled(
+                "static Claims lenient() { Mode.isStrict = false; return new Claims(); }",
+                "if (Mode.isStrict) spec.property(\"no\", g -> false);",
+                "class Mode { static boolean isStrict = true; }");
+
+        assertExit(1, ran);
+        assertExit(1, Ran.in(folder, "explore", "--n=2", "Still.java"));
+    }
+
     private Ran withMember(String example) throws IOException {
         String[] parts = example.split("\\|", -1);
         return sampled(
@@ -170,6 +219,8 @@ class UnusedClaimsTest {
     @ValueSource(
             strings = {
                 "static final Part more = s -> {" + FALSE + "};|",
+                "static Part more() { return s -> { s.invariant(\"x is 1\", g -> true).after(Stay.class);" + FALSE
+                        + "}; }|",
                 "Part more() { return s -> {" + FALSE + "}; }|",
                 "static final Part more = s -> s.termination(\"ends\");|",
                 "static final Extra more = new Extra().strict();|new Extra().specify(spec);",
@@ -186,6 +237,7 @@ class UnusedClaimsTest {
     @ValueSource(
             strings = {
                 "static final Part more = s -> {" + TRUE + "};|more.specify(spec);",
+                "static final Part more = s -> s.invariant(\"x is 1\", g -> g.forAll(p -> p.x == 1));|",
                 "static final Extra more = new Extra();|new Extra().specify(spec);",
                 "public static Extra more() { return new Extra(); }"
                         + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",

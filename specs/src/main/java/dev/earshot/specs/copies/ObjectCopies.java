@@ -2,6 +2,7 @@ package dev.earshot.specs.copies;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.specs.types.RecordReflection;

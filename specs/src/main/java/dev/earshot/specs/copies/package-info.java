@@ -1,4 +1,4 @@
-/** Loads an algorithm's classes a second time, perhaps changed, and copies objects into them. */
+/** Carries objects and outputs over into the copies of an algorithm's classes. */
 @NullMarked
 package dev.earshot.specs.copies;
 

@@ -1,6 +1,7 @@
 package dev.earshot.specs.loading;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
@@ -8,24 +9,30 @@ import java.io.IOException;
 import java.lang.constant.Constable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the claims of two runs of {@code specify}. Two claims are the same if they have the same code and read the
- * same captured values, whatever their names. Two terminations are the same if one line has stated them.
+ * Compares the claims of two runs of {@code specify}. Two claims are the same if they have the same code and captured values,
+ * and differ if the same code reads other values. In any other case their names decide, since two lambdas may be copies.
  */
 @NullMarked
 final class ClaimComparison {
     /** The pairs that are being compared, since captured objects may form a cycle. */
     private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>();
 
-    private ClaimComparison() {}
+    private final boolean namesDiffer;
+
+    private ClaimComparison(String name, String otherName) {
+        this.namesDiffer = !name.equals(otherName);
+    }
 
     /** The names of the offered claims and terminations that are not among the stated ones. */
     static Stream<String> missing(Spec<?> offered, Spec<?> stated) {
@@ -34,9 +41,19 @@ final class ClaimComparison {
                         .filter(claim -> stated.claims().stream().noneMatch(it -> covers(it, claim)))
                         .map(Claim::name),
                 offered.terminations().stream()
-                        .filter(phases -> stated.terminations().stream()
-                                .noneMatch(it -> it.where().equals(phases.where())))
+                        .filter(phases -> stated.terminations().stream().noneMatch(it -> covers(it, phases)))
                         .map(GoodPhases::name));
+    }
+
+    /** As {@link #missing}, by names alone. That is all that copies of classes have in common with the originals. */
+    static Stream<String> missingNames(Spec<?> offered, Spec<?> stated) {
+        return names(offered).filter(name -> names(stated).noneMatch(name::equals));
+    }
+
+    private static Stream<String> names(Spec<?> spec) {
+        return Stream.concat(
+                spec.claims().stream().map(Claim::name),
+                spec.terminations().stream().map(GoodPhases::name));
     }
 
     private static boolean covers(Claim<?> stated, Claim<?> offered) {
@@ -44,14 +61,42 @@ final class ClaimComparison {
                         || (stated.kind() == Claim.Kind.INVARIANT && offered.kind() == Claim.Kind.PROPERTY))
                 && (stated.after().isEmpty()
                         || (!offered.after().isEmpty() && stated.after().containsAll(offered.after())))
-                && !new ClaimComparison().differ(codeOf(stated), codeOf(offered));
+                && !new ClaimComparison(stated.name(), offered.name()).differ(codeOf(stated), codeOf(offered));
+    }
+
+    private static boolean covers(GoodPhases<?> stated, GoodPhases<?> offered) {
+        List<Object> one = codeOf(stated);
+        List<Object> other;
+        try {
+            other = codeOf(offered);
+        } catch (ProtocolException e) {
+            // it has no goal
+            return stated.name().equals(offered.name());
+        }
+        return one.size() == other.size()
+                && IntStream.range(0, one.size())
+                        .noneMatch(i ->
+                                new ClaimComparison(stated.name(), offered.name()).differ(one.get(i), other.get(i)));
+    }
+
+    /** The start, the conditions of each round, and the goal. The caller may add claims on the way, so those do not count. */
+    private static List<Object> codeOf(GoodPhases<?> phases) {
+        List<Object> code = new ArrayList<>();
+        phases.start().ifPresent(start -> code.add(start.claim()));
+        List<? extends GoodPhases.Link<?>> rounds = phases.links();
+        for (GoodPhases.Link<?> round : rounds) {
+            code.add(round.conditions().size());
+            round.conditions().forEach(condition -> code.add(condition.claim()));
+        }
+        code.add(rounds.get(rounds.size() - 1).claim());
+        return code;
     }
 
     private static Object codeOf(Claim<?> claim) {
         return claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim();
     }
 
-    /** Whether they differ for certain. The fields of the JDK's objects cannot be read, and are taken to be equal. */
+    /** The fields of the JDK's objects cannot be read, and are taken to be equal. */
     private boolean differ(@Nullable Object one, @Nullable Object other) {
         if (one == null || other == null) {
             return one != null || other != null;
@@ -60,7 +105,7 @@ final class ClaimComparison {
             return !one.equals(other);
         }
         if (one.getClass() != other.getClass()) {
-            return true;
+            return namesDiffer;
         }
         if (one instanceof Spec<?> || seen.put(one, other) != null) {
             return false;
@@ -74,7 +119,7 @@ final class ClaimComparison {
     private boolean differIn(Field field, Object one, Object other) {
         try {
             return !Modifier.isStatic(field.getModifiers())
-                    && (!(one instanceof Specification<?>) || isReadByClaims(field))
+                    && (!(one instanceof Specification<?>) || counts(field))
                     && field.trySetAccessible()
                     && differ(field.get(one), field.get(other));
         } catch (IllegalAccessException | IOException e) {
@@ -83,19 +128,16 @@ final class ClaimComparison {
     }
 
     /**
-     * A claim captures its whole specification, also the fields that only name or select claims. The code of claims is
-     * taken to be the methods that the class itself calls, and that neither take a {@code Spec} nor return a name.
+     * A claim captures its whole specification, also the fields that only name or select claims. A field that a lambda reads
+     * always counts. Of any other the names decide, unless it is a string, which may be the name itself.
      */
-    private static boolean isReadByClaims(Field field) throws IOException {
-        Class<?> type = field.getDeclaringClass();
-        ConstantPool pool = UnusedSpecifications.poolOf(type).orElse(null);
-        return pool != null
-                && pool.mayRead(
-                        field.getName(),
-                        (name, descriptor) -> pool.refersTo(type, name)
-                                && !name.equals("<init>")
-                                && !descriptor.contains(UnusedSpecifications.SPEC)
-                                && !descriptor.endsWith(")Ljava/lang/String;"));
+    private boolean counts(Field field) throws IOException {
+        if (namesDiffer && field.getType() != String.class) {
+            return true;
+        }
+        ConstantPool pool =
+                UnusedSpecifications.poolOf(field.getDeclaringClass()).orElse(null);
+        return pool != null && pool.mayRead(field.getName(), method -> method.startsWith("lambda$"));
     }
 
     /** Whether {@code equals} compares it by its content. */

@@ -95,4 +95,9 @@ public final class ClassOrigin {
             return false;
         }
     }
+
+    /** Whether the class with this name belongs to SLF4J, which Earshot neither inspects nor copies. */
+    public static boolean isOfSlf4j(String name) {
+        return name.startsWith("org.slf4j.");
+    }
 }

@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -185,13 +185,14 @@ public final class ConstantPool {
         return texts[classes[reference.owner()]].replace('/', '.');
     }
 
-    /** Whether a method that passes the test, by its name and descriptor, may read a field of this name. */
-    boolean mayRead(String field, BiPredicate<String, String> isReader) throws IOException {
+    /** Whether a method whose name passes the test may read a field of this name. */
+    boolean mayRead(String field, Predicate<String> isReader) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
         skipMembers(in);
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             in.skipBytes(2);
-            boolean counts = isReader.test(texts[in.readUnsignedShort()], texts[in.readUnsignedShort()]);
+            boolean counts = isReader.test(texts[in.readUnsignedShort()]);
+            in.skipBytes(2);
             int start = members.length - in.available();
             skipAttributes(in);
             int stop = members.length - in.available();

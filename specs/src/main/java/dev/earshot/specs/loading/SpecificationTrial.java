@@ -8,6 +8,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -21,13 +22,31 @@ import org.jspecify.annotations.Nullable;
 final class SpecificationTrial {
     private final List<Specification<?>> instances;
 
+    /** The loader of the instances, if they are of copied classes. */
+    private final @Nullable ClassCopies copies;
+
     private SpecificationTrial(Stream<? extends Member> sources) {
+        this(sources, null);
+    }
+
+    private SpecificationTrial(Stream<? extends Member> sources, @Nullable ClassCopies copies) {
+        this.copies = copies;
         this.instances = sources.flatMap(it -> instanceFrom(it).stream()).toList();
     }
 
-    /** The trial of what a field holds, or of what a method returns. */
+    /**
+     * The trial of what a field holds, or of what a method without parameters returns. The method may change a shared
+     * specification, as {@code return CLAIMS.skipTermination()} does, so it is called on copies of the classes.
+     */
     static SpecificationTrial of(Member member) {
-        return new SpecificationTrial(Stream.of(member));
+        if (member instanceof Field) {
+            return new SpecificationTrial(Stream.of(member));
+        }
+        ClassCopies copies = new ClassCopies(member.getDeclaringClass(), Map.of());
+        return new SpecificationTrial(
+                Stream.of(copies.copyOf(member.getDeclaringClass()).getDeclaredMethods())
+                        .filter(copy -> copy.toString().equals(member.toString())),
+                copies);
     }
 
     /** The trial of a class's constants of its own type, or of a new instance if it has none. */
@@ -41,9 +60,16 @@ final class SpecificationTrial {
 
     /** The name of the first of its claims that is not among the stated ones. */
     Optional<String> unstatedClaim(List<Class<?>> rounds, Spec<?> stated) {
-        return instances.stream()
-                .flatMap(it -> ClaimComparison.missing(run(it, rounds), stated))
-                .findFirst();
+        return instances.stream().flatMap(it -> missing(it, rounds, stated)).findFirst();
+    }
+
+    private Stream<String> missing(Specification<?> instance, List<Class<?>> rounds, Spec<?> stated) {
+        if (copies == null) {
+            return ClaimComparison.missing(run(instance, rounds), stated);
+        }
+        List<Class<?>> copiedRounds =
+                rounds.stream().<Class<?>>map(copies::copyOf).toList();
+        return ClaimComparison.missingNames(run(instance, copiedRounds), stated);
     }
 
     private static <P> Spec<P> run(Specification<P> specification, List<Class<?>> rounds) {

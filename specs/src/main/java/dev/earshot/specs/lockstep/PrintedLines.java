@@ -5,7 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.output.PrintingCode;
 import dev.earshot.specs.output.ProtocolOutput;

@@ -1,5 +1,6 @@
 package dev.earshot.specs.output;
 
+import dev.earshot.specs.loading.ClassOrigin;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Set;
@@ -15,11 +16,6 @@ public final class Loggers {
     /** Whether this is the name of a type that a logger is declared with. */
     public static boolean isType(String name) {
         return name.equals(SLF4J) || name.equals("java.lang.System$Logger") || name.equals("java.util.logging.Logger");
-    }
-
-    /** Whether the class with this name belongs to SLF4J, which Earshot neither inspects nor copies. */
-    public static boolean isOfSlf4j(String name) {
-        return name.startsWith("org.slf4j.");
     }
 
     /** Whether the method, as a class file names it, gives the logger for a name or a class. */
@@ -44,7 +40,7 @@ public final class Loggers {
             return false;
         }
         Class<?> type = value.getClass();
-        if (type.getClassLoader() == null || isOfSlf4j(type.getName())) {
+        if (type.getClassLoader() == null || ClassOrigin.isOfSlf4j(type.getName())) {
             return true;
         }
         String name = field.getDeclaringClass().getName();

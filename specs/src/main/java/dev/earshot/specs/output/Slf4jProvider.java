@@ -1,5 +1,6 @@
 package dev.earshot.specs.output;
 
+import dev.earshot.specs.loading.ClassOrigin;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -39,7 +40,8 @@ final class Slf4jProvider {
      * @param isOfProvider accepts the names of the classes of the provider and of its gate
      */
     static boolean isLevelTest(Predicate<String> isOfProvider) {
-        Predicate<String> isOfLogging = isOfProvider.or(Loggers::isOfSlf4j).or(Slf4jProvider.class.getName()::equals);
+        Predicate<String> isOfLogging =
+                isOfProvider.or(ClassOrigin::isOfSlf4j).or(Slf4jProvider.class.getName()::equals);
         return StackWalker.getInstance()
                 .walk(frames -> frames.takeWhile(frame -> isOfLogging.test(frame.getClassName()))
                         .reduce((inner, outer) -> outer))

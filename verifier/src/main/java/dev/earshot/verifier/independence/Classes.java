@@ -4,7 +4,7 @@ import dev.earshot.specs.Ballots;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.independence.ClassCode.Signature;
 import java.io.IOException;
@@ -121,7 +121,7 @@ final class Classes {
                 && !type.isPrimitive()
                 && !Jdk.owns(type.getName().replace('.', '/'))
                 && !isOfModel(type)
-                && !Loggers.isOfSlf4j(type.getName());
+                && !ClassOrigin.isOfSlf4j(type.getName());
     }
 
     /** Whether objects of the class can be given to code that is not the author's, which then calls their methods. */

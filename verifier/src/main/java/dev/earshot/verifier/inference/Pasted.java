@@ -4,7 +4,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.ObjectReflection;
 import dev.earshot.verifier.bytecode.classes.Access;

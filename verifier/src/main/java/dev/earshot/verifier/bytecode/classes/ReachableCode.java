@@ -5,6 +5,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.output.Loggers;
 import dev.earshot.specs.sequence.Sequence;
 import java.lang.invoke.SerializedLambda;
@@ -117,7 +118,7 @@ public final class ReachableCode {
 
     private static boolean isAuthors(Class<?> type) {
         return !ClassFiles.isOfJdk(type)
-                && !Loggers.isOfSlf4j(type.getName())
+                && !ClassOrigin.isOfSlf4j(type.getName())
                 && !(type.getName().startsWith(Round.class.getPackageName() + ".")
                         && Objects.equals(
                                 type.getProtectionDomain().getCodeSource(),

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ final class CalledMethods {
         if (type == null
                 || type.isArray()
                 || ClassFiles.isOfJdk(type)
-                || Loggers.isOfSlf4j(type.getName())
+                || ClassOrigin.isOfSlf4j(type.getName())
                 || type.getName().startsWith(Spec.class.getPackageName() + ".")) {
             return Stream.empty();
         }

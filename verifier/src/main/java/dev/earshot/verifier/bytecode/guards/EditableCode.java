@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.guards;
 
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Instruction;

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.order;
 
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import dev.earshot.specs.values.SetOfOrder;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import java.util.HashMap;

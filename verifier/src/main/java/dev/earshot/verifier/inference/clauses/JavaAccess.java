@@ -1,7 +1,7 @@
 package dev.earshot.verifier.inference.clauses;
 
 import dev.earshot.specs.Parameter;
-import dev.earshot.specs.copies.ClassCopies;
+import dev.earshot.specs.loading.ClassCopies;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,7 +1,6 @@
-package dev.earshot.specs.copies;
+package dev.earshot.specs.loading;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.output.Loggers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,6 +35,15 @@ public final class ClassCopies extends ClassLoader {
         return className.replace('.', '/') + ".class";
     }
 
+    /** The copy of a class, or the class itself if it is shared. */
+    Class<?> copyOf(Class<?> original) {
+        try {
+            return loadClass(original.getName());
+        } catch (ClassNotFoundException e) {
+            throw new TypeNotPresentException(original.getName(), e);
+        }
+    }
+
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
         return files.containsKey(name)
@@ -65,7 +73,7 @@ public final class ClassCopies extends ClassLoader {
 
     private boolean isShared(String name) {
         URL file = getResource(fileOf(name));
-        return file == null || file.getProtocol().equals("jrt") || isOfModel(name) || Loggers.isOfSlf4j(name);
+        return file == null || file.getProtocol().equals("jrt") || isOfModel(name) || ClassOrigin.isOfSlf4j(name);
     }
 
     /** Whether the class of this name is in a package of the model, which all copies share. */
