@@ -92,6 +92,17 @@ class StudyFolderTest {
     }
 
     @Test
+    void a_study_that_is_started_from_its_copies_keeps_them() {
+        study();
+
+        for (String repetitions : List.of("repetitions=5", "repetitions=6")) {
+            Ran ran = Ran.in(work, "experiment", "e/repeat/" + STUDY, "--out", "e", "--set", repetitions);
+
+            assertThat(ran.exit()).as(ran.both()).isZero();
+        }
+    }
+
+    @Test
     void added_values_leave_no_plot_or_row_of_the_smaller_study() throws IOException {
         study("--set", "rows=instances");
 

@@ -175,7 +175,9 @@ final class RepeatFolder {
             Files.createDirectories(folder);
             // an earlier copy of a delay file could be found in place of the present one
             for (Path earlier : RepeatScript.copies(folder.resolve(SCRIPT))) {
-                Files.deleteIfExists(earlier);
+                if (!inputs.contains(earlier)) {
+                    Files.deleteIfExists(earlier);
+                }
             }
             Files.writeString(folder.resolve(SCRIPT), RepeatScript.text(version, remarks, inputs, arguments));
             inputs.copyTo(folder);

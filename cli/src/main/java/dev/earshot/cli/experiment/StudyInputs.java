@@ -54,6 +54,16 @@ final class StudyInputs {
         bytes += content.length;
     }
 
+    /** Whether the study has read this very file, by whatever path. */
+    boolean contains(Path file) throws IOException {
+        for (Path input : contents.keySet()) {
+            if (Files.exists(input) && Files.exists(file) && Files.isSameFile(input, file)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The files that could not be read, by their paths from the working directory. */
     List<String> missing() {
         return missing;
