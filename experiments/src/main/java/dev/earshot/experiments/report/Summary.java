@@ -284,7 +284,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         }
         if (settings.stream().anyMatch(SettingSummary::replaysOneRun)) {
             notes.add("all runs of some settings have the same latencies, so they say no more than one run;"
-                    + " give a trace the option 'start random', or add a random fault or load");
+                    + " give a trace the option 'start random' if it lacks that, or add a random fault or load");
         }
         if (settings.stream().anyMatch(SettingSummary::endsBeforeLoadSteps)) {
             notes.add("runs ended before the first step of their load; give a duration that includes the steps");
