@@ -148,6 +148,25 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_value_that_is_too_slow_for_its_warm_up_does_not_end_a_search() {
+        Study study = lastVoting().with("crash=p0@0ms", "warm-up=20", "instances=30", "rules=plain");
+
+        assertThat(study.run("tune", "--over", "timeout=10ms..2s", "--within", "20%")
+                        .out())
+                .containsPattern("best: +10ms");
+    }
+
+    @Test
+    void a_setting_does_not_win_by_those_of_its_runs_that_got_past_the_warm_up() throws IOException {
+        Files.writeString(folder.resolve("d.csv"), "2\n".repeat(3000) + "900\n".repeat(6000));
+        Study study = lastVoting()
+                .with("n=2", "timeout=2s", "warm-up=20", "instances=30", "limit=30s", "repetitions=20", "rules=plain")
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),20ms");
+
+        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=20ms; too few runs finish");
+    }
+
+    @Test
     void a_warm_up_that_cannot_end_is_refused() {
         Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
 

@@ -145,11 +145,17 @@ public final class Measurements {
         return this;
     }
 
-    /** Whether nothing hangs: the run decided all that it proposed, or was still deciding at its limit. */
+    /**
+     * Whether the run decided all that it proposed, or was past its warm-up and still deciding at its limit. A run that is
+     * too slow for its warm-up has no latencies, so the faster runs alone would speak for its setting.
+     */
     public boolean isFinished() {
+        if (get(Metric.CUT_OFF) > 0) {
+            return histogram().map(latencies -> latencies.count() > 0).orElse(true);
+        }
         // a stored file need not have this column, and every run proposes something
         double proposed = Double.isNaN(get(Metric.PROPOSED)) ? 1 : get(Metric.PROPOSED);
-        return get(Metric.DECIDED) >= proposed || get(Metric.CUT_OFF) > 0;
+        return get(Metric.DECIDED) >= proposed;
     }
 
     /** How many instances the run was to have, with a warm-up that came before these. */

@@ -95,7 +95,7 @@ public final class PooledRuns {
         parts.add(single(run, decided > 0, decided > 0 ? measured.get(Metric.LATENCY) : (double) limit));
     }
 
-    /** A run that never got past its warm-up has no gap, unless it hangs. */
+    /** A run that finished within its warm-up has no gap. */
     private void addGap(Run run) {
         Measurements measured = run.measured();
         double gap = measured.get(Metric.LONGEST_GAP);
