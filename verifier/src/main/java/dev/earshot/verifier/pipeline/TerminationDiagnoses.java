@@ -114,7 +114,7 @@ final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
         if (broken.equals(phases.nameOf(phases.links().get(phases.links().size() - 1)))) {
             return new Trial.Refuted(refuted.trace().schedule().n());
         }
-        findings.addFalseClaim(broken);
+        findings.addFalseClaim(broken, findings.times().orElseThrow());
         return findings.falseClaims().equals(dropped) ? new Trial.Open() : trial(stated, phases, findings, verifier);
     }
 }

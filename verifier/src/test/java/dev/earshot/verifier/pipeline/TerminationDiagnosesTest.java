@@ -230,6 +230,14 @@ class TerminationDiagnosesTest {
     }
 
     @Test
+    void a_claim_on_the_way_that_holds_with_the_advised_number_is_kept() {
+        TerminationDiagnosis answer = answer(counting(g -> g.forAll(p -> p.t == 3), g -> g.forAll(p -> p.t == 4), 1));
+
+        assertThat(answer.evidence())
+                .containsExactly("once is too few for n=1", "it is proved that 2 times suffice for all n");
+    }
+
+    @Test
     void the_stated_number_is_the_one_that_is_proved_although_a_smaller_one_suffices() {
         TerminationDiagnosis answer = answer(counting(g -> g.forAll(p -> p.t == 0), g -> g.forAll(p -> p.t >= 2), 2));
 

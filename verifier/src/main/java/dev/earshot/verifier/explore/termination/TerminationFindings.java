@@ -27,6 +27,9 @@ public final class TerminationFindings {
 
     private record Blocked(StableRuns.Block run, SearchScope scope) {}
 
+    /** A claim of an earlier good round that a run has broken when the good rounds came so many times. */
+    private record BrokenClaim(String name, int times) {}
+
     private static final String OUT_OF_BUDGET = "the budget ran out";
 
     private final GoodPhases<?> phases;
@@ -34,9 +37,7 @@ public final class TerminationFindings {
     private final TerminationWording wording;
     private final RepetitionCounts counts = new RepetitionCounts();
     private final SearchedGroups stable = new SearchedGroups();
-
-    /** The claims of earlier good rounds that a refuting run has broken. */
-    private final Set<String> refutedClaims = new LinkedHashSet<>();
+    private final Set<BrokenClaim> refutedClaims = new LinkedHashSet<>();
 
     /** Those whose stable network is not searched yet, since their good rounds suffice. */
     private final List<Instance> postponed = new ArrayList<>();
@@ -155,9 +156,14 @@ public final class TerminationFindings {
 
     /** Takes in the name of a refuted claim, if it is that of a good round before the last. */
     public void addFalseClaim(String name) {
+        addFalseClaim(name, phases.timesStated().orElse(1));
+    }
+
+    /** Takes in a claim that is refuted if the good rounds come so many times. It may hold with more. */
+    public void addFalseClaim(String name, int times) {
         phases.links().subList(0, phases.links().size() - 1).stream()
                 .filter(link -> isNamed(link, name))
-                .forEach(link -> refutedClaims.add(link.reached()));
+                .forEach(link -> refutedClaims.add(new BrokenClaim(link.reached(), times)));
     }
 
     private boolean isNamed(GoodPhases.Link<?> link, String name) {
@@ -184,7 +190,10 @@ public final class TerminationFindings {
 
     /** The claims of earlier good rounds that can be false although the goal is reached. */
     public List<String> falseClaims() {
-        return Stream.concat(counts.falseClaims(advisedTimes()), refutedClaims.stream())
+        Stream<String> refuted = refutedClaims.stream()
+                .filter(it -> it.times() == advisedTimes())
+                .map(BrokenClaim::name);
+        return Stream.concat(counts.falseClaims(advisedTimes()), refuted)
                 .distinct()
                 .toList();
     }
