@@ -162,7 +162,7 @@ final class ReportPage {
                         + (paired ? ", with runs compared in pairs" : "")
                         + ". Only settings that finished at least " + FinishedRuns.PERCENT
                         + " % of their runs and violated no claim are compared."
-                        + " A setting is as good if the interval of its ratio to the fastest ends within 5 %.",
+                        + " A setting is as good if its confidence interval shows it to be at most 5 % slower than the fastest.",
                 "muted");
         out.append("<div class=\"wrapped\">");
         open(
