@@ -124,10 +124,12 @@ final class Headline {
                     .map(this::name)
                     .distinct()
                     .toList();
-            String which = rankings.size() > 1 || values.size() > MAX_NAMED
-                    ? x.name()
-                    : "of " + ToldResults.enumeration(values, MAX_NAMED);
-            return new Finding("the runs cannot tell which " + which + " has the lowest " + goal.words(), open);
+            boolean namesRivals = rankings.size() == 1 && values.size() <= MAX_NAMED;
+            String which = namesRivals ? "of " + ToldResults.enumeration(values, MAX_NAMED) : x.name();
+            return new Finding(
+                    "the runs cannot tell which " + which + " has the lowest " + goal.words()
+                            + (namesRivals ? "" : ruledOut()),
+                    open);
         } else if (rankings.size() == 1) {
             SettingSummary best = good.get(0);
             boolean alone = judged(summary.settings(), Verdict.WORSE).size() == verdicts.size() - 1;
@@ -146,6 +148,18 @@ final class Headline {
         return oftenGood.size() < rankings.size() && rankings.size() <= MAX_NAMED
                 ? ofEachRanking()
                 : ofOneValue(oftenGood);
+    }
+
+    /** A clause on the values that are worse in every ranking; empty if there are none. */
+    private String ruledOut() {
+        List<String> worse = judged(summary.settings(), Verdict.WORSE).stream()
+                .map(this::name)
+                .toList();
+        List<String> always = worse.stream()
+                .distinct()
+                .filter(value -> Collections.frequency(worse, value) == rankings.size())
+                .toList();
+        return always.isEmpty() ? "" : ", but they rule out " + ToldResults.enumeration(always, MAX_NAMED);
     }
 
     private static String alsoGood(int count) {

@@ -60,6 +60,16 @@ class HeadlineTest {
     }
 
     @Test
+    void without_a_winner_a_value_is_ruled_out_only_if_it_is_worse_in_every_ranking() {
+        String grid = THREE + "delay: [1ms, 2ms]\nx: timeout\n";
+
+        assertThat(headline(grid, "110~ 100~ 900 110~ 100~ 900"))
+                .endsWith("which timeout has the lowest mean latency, but they rule out timeout=3s.");
+        assertThat(headline(grid, "110~ 100~ 900 110~ 100~ 105~"))
+                .endsWith("which timeout has the lowest mean latency.");
+    }
+
+    @Test
     void a_value_that_no_rival_can_beat_is_named_even_if_a_rival_may_be_as_good() {
         assertThat(headline(TWO, "100 130~")).contains("timeout=1s is within 5 % of the lowest");
     }
