@@ -159,11 +159,11 @@ class UnusedClaimsTest {
         String slow = "new Live(\"slow\", 2).specify(spec);";
 
         assertUnused(".more", sampled("static final Live more = new Live(\"fast\", 1);", slow, LIVE));
-        assertExit(0, sampled("static final Live more = new Live(\"same\", 2);", slow, LIVE));
+        assertExit(0, sampled("static final Live more = new Live(\"slow\", 2);", slow, LIVE));
     }
 
     @Test
-    void a_value_in_an_inherited_field_tells_two_claims_apart() throws IOException {
+    void a_claim_that_the_same_line_states_under_another_name_is_missing() throws IOException {
         Ran ran = sampled("static final Low more = new Low(0);", "new Low(1).specify(spec);", """
                 class Limit { int k; }
                 class Low extends Limit implements Specification<Still> {
@@ -188,6 +188,44 @@ class UnusedClaimsTest {
                 """);
 
         assertExit(0, ran);
+    }
+
+    @Test
+    void nor_does_one_that_the_selected_claim_reads() throws IOException {
+        Ran ran = sampled("static final Kit fewer = new Kit(0);", "new Kit(1).specify(spec);", """
+                record Kit(int most) implements Specification<Still> {
+                    boolean isSane() { return true; }
+                    public void specify(Spec<Still> s) {
+                        s.property("sane", g -> isSane());
+                        if (most > 0) s.property("few", g -> g.forAll(p -> p.x <= most));
+                    }
+                }
+                """);
+
+        assertExit(0, ran);
+    }
+
+    @Test
+    void an_unused_class_cannot_switch_a_claim_off_for_later_settings() throws IOException {
+        sampled("", "new Few().specify(spec);", """
+                class Few implements Specification<Still> {
+                    static final Set<String> SKIPPED = new HashSet<>();
+                    public void specify(Spec<Still> s) {
+                        if (!SKIPPED.contains("few")) s.property("few", g -> g.n() < 3);
+                    }
+                }
+                class Lenient extends Few { Lenient() { SKIPPED.add("few"); } }
+                """);
+
+        Ran ran = Ran.in(
+                folder,
+                "experiment",
+                "--set=experiment=x",
+                "--set=protocol=Still.java",
+                "--set=n=2,3",
+                "--set=repetitions=1");
+
+        assertExit(1, ran);
     }
 
     @Test
@@ -224,7 +262,7 @@ class UnusedClaimsTest {
                 "Part more() { return s -> {" + FALSE + "}; }|",
                 "static final Part more = s -> s.termination(\"ends\");|",
                 "static final Extra more = new Extra().strict();|new Extra().specify(spec);",
-                "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
+                "static final Bound more = new Bound(\"other\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static final Specification<? super Still> more = (Specification<Still>) s -> {" + FALSE + "};|",
                 "static final Base<String, Still> more = new Base<>() {};|",
                 "static class Kit { static Part more() { return s -> {" + FALSE + "}; } }|"
@@ -241,7 +279,7 @@ class UnusedClaimsTest {
                 "static final Extra more = new Extra();|new Extra().specify(spec);",
                 "public static Extra more() { return new Extra(); }"
                         + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",
-                "static final Bound more = new Bound(\"other\", 1);|new Bound(\"low\", 1).specify(spec);",
+                "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static Bound more(int k) { return new Bound(\"low\", k); }|new Bound(\"low\", 1).specify(spec);",
                 "static Part more() { throw new IllegalStateException(); }|",
                 "static final Base<Still, Other> more = new Base<>() {};|",

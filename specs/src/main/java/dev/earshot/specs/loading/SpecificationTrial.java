@@ -1,6 +1,8 @@
 package dev.earshot.specs.loading;
 
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -17,59 +19,58 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a declared specification on an empty {@link Spec}, to see whether it has a claim that the algorithm lacks. One that
  * cannot be made without arguments shows no such claim, since a good algorithm must never be refused.
+ *
+ * <p>It runs on copies of the classes, since code that nothing uses must not change the static fields of the chosen
+ * specification. Claims are compared by name. Two claims of one name cannot be stated together, so a declaration that repeats a
+ * name is an alternative to the chosen claims, and not a forgotten addition.
  */
 @NullMarked
 final class SpecificationTrial {
+    private final ClassCopies copies;
     private final List<Specification<?>> instances;
 
-    /** The loader of the instances, if they are of copied classes. */
-    private final @Nullable ClassCopies copies;
-
-    private SpecificationTrial(Stream<? extends Member> sources) {
-        this(sources, null);
-    }
-
-    private SpecificationTrial(Stream<? extends Member> sources, @Nullable ClassCopies copies) {
+    private SpecificationTrial(ClassCopies copies, Stream<? extends Member> sources) {
         this.copies = copies;
         this.instances = sources.flatMap(it -> instanceFrom(it).stream()).toList();
     }
 
-    /**
-     * The trial of what a field holds, or of what a method without parameters returns. The method may change a shared
-     * specification, as {@code return CLAIMS.skipTermination()} does, so it is called on copies of the classes.
-     */
+    /** The trial of what a field holds, or of what a method without parameters returns. */
     static SpecificationTrial of(Member member) {
-        if (member instanceof Field) {
-            return new SpecificationTrial(Stream.of(member));
-        }
         ClassCopies copies = new ClassCopies(member.getDeclaringClass(), Map.of());
+        Class<?> holder = copies.copyOf(member.getDeclaringClass());
+        Member[] members = member instanceof Field ? holder.getDeclaredFields() : holder.getDeclaredMethods();
         return new SpecificationTrial(
-                Stream.of(copies.copyOf(member.getDeclaringClass()).getDeclaredMethods())
-                        .filter(copy -> copy.toString().equals(member.toString())),
-                copies);
+                copies, Stream.of(members).filter(copy -> copy.toString().equals(member.toString())));
     }
 
     /** The trial of a class's constants of its own type, or of a new instance if it has none. */
-    static SpecificationTrial of(Class<?> type) {
-        SpecificationTrial constants = new SpecificationTrial(Stream.of(type.getDeclaredFields())
-                .filter(field -> Modifier.isStatic(field.getModifiers()) && type.isAssignableFrom(field.getType())));
+    static SpecificationTrial of(Class<?> original) {
+        ClassCopies copies = new ClassCopies(original, Map.of());
+        Class<?> type = copies.copyOf(original);
+        SpecificationTrial constants = new SpecificationTrial(
+                copies,
+                Stream.of(type.getDeclaredFields())
+                        .filter(field ->
+                                Modifier.isStatic(field.getModifiers()) && type.isAssignableFrom(field.getType())));
         return constants.instances.isEmpty()
-                ? new SpecificationTrial(Stream.of(type.getDeclaredConstructors()))
+                ? new SpecificationTrial(copies, Stream.of(type.getDeclaredConstructors()))
                 : constants;
     }
 
     /** The name of the first of its claims that is not among the stated ones. */
     Optional<String> unstatedClaim(List<Class<?>> rounds, Spec<?> stated) {
-        return instances.stream().flatMap(it -> missing(it, rounds, stated)).findFirst();
-    }
-
-    private Stream<String> missing(Specification<?> instance, List<Class<?>> rounds, Spec<?> stated) {
-        if (copies == null) {
-            return ClaimComparison.missing(run(instance, rounds), stated);
-        }
         List<Class<?>> copiedRounds =
                 rounds.stream().<Class<?>>map(copies::copyOf).toList();
-        return ClaimComparison.missingNames(run(instance, copiedRounds), stated);
+        return instances.stream()
+                .flatMap(instance -> names(run(instance, copiedRounds)))
+                .filter(name -> names(stated).noneMatch(name::equals))
+                .findFirst();
+    }
+
+    private static Stream<String> names(Spec<?> spec) {
+        return Stream.concat(
+                spec.claims().stream().map(Claim::name),
+                spec.terminations().stream().map(GoodPhases::name));
     }
 
     private static <P> Spec<P> run(Specification<P> specification, List<Class<?>> rounds) {
