@@ -238,6 +238,23 @@ class TerminationDiagnosesTest {
     }
 
     @Test
+    void a_false_claim_after_a_numbered_round_is_dropped_whatever_the_advised_number() {
+        Protocol<Counter> protocol = Protocol.of(Counter::new, spec -> {
+            spec.termination("ends")
+                    .from("fresh", g -> g.forAll(p -> p.t == 0))
+                    .then()
+                    .then("done", g -> g.forAll(p -> p.t == 4));
+            spec.afterGoodRound("ends", 1, "early", g -> g.forAll(p -> p.t == 3));
+        });
+
+        assertThat(answer(protocol).evidence())
+                .containsExactly(
+                        "once is too few for n=1",
+                        "it is proved that 2 times suffice for all n",
+                        "\"early\" can be false on the way");
+    }
+
+    @Test
     void the_stated_number_is_the_one_that_is_proved_although_a_smaller_one_suffices() {
         TerminationDiagnosis answer = answer(counting(g -> g.forAll(p -> p.t == 0), g -> g.forAll(p -> p.t >= 2), 2));
 

@@ -191,11 +191,16 @@ public final class TerminationFindings {
     /** The claims of earlier good rounds that can be false although the goal is reached. */
     public List<String> falseClaims() {
         Stream<String> refuted = refutedClaims.stream()
-                .filter(it -> it.times() == advisedTimes())
+                .filter(it -> it.times() == advisedTimes() || keepsItsRound(it.name()))
                 .map(BrokenClaim::name);
         return Stream.concat(counts.falseClaims(advisedTimes()), refuted)
                 .distinct()
                 .toList();
+    }
+
+    /** A claim of {@code afterGoodRound} names its round by number, so further repetitions come after it and cannot mend it. */
+    private boolean keepsItsRound(String claim) {
+        return phases.once().links().stream().noneMatch(link -> link.reached().equals(claim));
     }
 
     /** Whether the answer covers every reachable state of the groups that were searched. */
