@@ -133,7 +133,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             notices.warn(
                     "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
                             + " agreement, Consensus.validity and a termination without from(…) whose goal is"
-                            + " Consensus.allDecided() or someDecided() and whose good rounds can come in a later phase");
+                            + " Consensus.allDecided() and whose good rounds can come in a later phase");
         }
         this.invariants = new NodeAssertions(self, this::isSynced);
         this.contacts = new Contacts(n, self, links, notices);

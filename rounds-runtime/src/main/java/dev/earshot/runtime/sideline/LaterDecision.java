@@ -29,10 +29,9 @@ final class LaterDecision {
                         && canComeLater(it, protocol, n));
     }
 
-    /** Each of these lambdas has one class of its own. */
+    /** That lambda has one class of its own. */
     private static boolean isDecision(StateClaim<?> goal) {
-        return goal.getClass() == Consensus.allDecided().getClass()
-                || goal.getClass() == Consensus.someDecided().getClass();
+        return goal.getClass() == Consensus.allDecided().getClass();
     }
 
     /**

@@ -124,7 +124,7 @@ class SidelineTest {
     @Test
     void nor_may_one_whose_goal_is_no_decision() {
         assertThat(maySideline(g -> true, Consensus.allDecided())).isTrue();
-        assertThat(maySideline(g -> true, Consensus.someDecided())).isTrue();
+        assertThat(maySideline(g -> true, Consensus.someDecided())).isFalse();
         assertThat(maySideline(g -> true, g -> g.forAll(p -> p.round() > 0))).isFalse();
     }
 
