@@ -167,6 +167,16 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void nor_by_those_that_had_time_for_far_more_instances() throws IOException {
+        Files.writeString(folder.resolve("d.csv"), "2\n".repeat(6000) + "900\n".repeat(6000));
+        Study study = lastVoting()
+                .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),30ms");
+
+        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=30ms; too few runs finish");
+    }
+
+    @Test
     void a_warm_up_that_cannot_end_is_refused() {
         Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
 

@@ -57,7 +57,7 @@ public final class ComparedRuns {
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
         private long watched;
-        private FinishedRuns finished = FinishedRuns.NONE;
+        private final FinishedRunCounter finished = new FinishedRunCounter();
         private ResultOrigins origins = ResultOrigins.NONE;
         boolean onlyPooled;
         final PooledRuns instances = new PooledRuns();
@@ -73,7 +73,7 @@ public final class ComparedRuns {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
-            finished = finished.with(run.measured());
+            finished.add(run.measured());
             origins = origins.plus(run.measured().origins());
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
@@ -105,7 +105,7 @@ public final class ComparedRuns {
         this.finishesWithinWarmUp = runs.instances.anyFinishedWithinWarmUp();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
-        this.finished = runs.finished;
+        this.finished = runs.finished.count();
         this.lacksHistograms = runs.instances.lacksHistograms();
     }
 

@@ -69,11 +69,9 @@ public record SettingSummary(
 
     /** How many of its runs finished. */
     public FinishedRuns finished() {
-        FinishedRuns finished = FinishedRuns.NONE;
-        for (Run run : runs) {
-            finished = finished.with(run.measured());
-        }
-        return finished;
+        FinishedRunCounter finished = new FinishedRunCounter();
+        runs.forEach(run -> finished.add(run.measured()));
+        return finished.count();
     }
 
     /** Whether enough of its runs finished for it to be ranked. */
