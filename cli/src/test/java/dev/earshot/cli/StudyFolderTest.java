@@ -103,6 +103,21 @@ class StudyFolderTest {
     }
 
     @Test
+    void a_study_file_that_is_written_among_the_copies_is_never_deleted() throws IOException {
+        study();
+        Path copies = work.resolve("e/repeat");
+
+        for (String name : List.of("my studies/mine.yaml", "my studies/next.yaml")) {
+            Files.copy(work.resolve(STUDY), copies.resolve(name));
+            Ran ran = Ran.in(copies, "experiment", name, "--out", "..", "--replace");
+
+            assertThat(ran.exit()).as(ran.both()).isZero();
+        }
+
+        assertThat(copies.resolve("my studies/mine.yaml")).exists();
+    }
+
+    @Test
     void added_values_leave_no_plot_or_row_of_the_smaller_study() throws IOException {
         study("--set", "rows=instances");
 

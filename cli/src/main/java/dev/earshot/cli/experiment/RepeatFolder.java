@@ -179,7 +179,9 @@ final class RepeatFolder {
                     Files.deleteIfExists(earlier);
                 }
             }
-            Files.writeString(folder.resolve(SCRIPT), RepeatScript.text(version, remarks, inputs, arguments));
+            Files.writeString(
+                    folder.resolve(SCRIPT),
+                    RepeatScript.text(version, remarks, inputs.copies(folder), inputs.workingDirectory(), arguments));
             inputs.copyTo(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("the files of the study cannot be copied to " + folder, e);

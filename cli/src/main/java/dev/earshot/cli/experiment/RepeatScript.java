@@ -20,15 +20,16 @@ final class RepeatScript {
 
     private RepeatScript() {}
 
-    /** @param arguments of {@code earshot experiment} */
-    static String text(String version, List<String> remarks, StudyInputs inputs, List<String> arguments) {
-        String directory = inputs.workingDirectory();
+    /**
+     * @param directory the place of the working directory among the copies; empty if it is their top
+     * @param arguments of {@code earshot experiment}
+     */
+    static String text(
+            String version, List<String> remarks, List<String> copies, String directory, List<String> arguments) {
         return START + " that was run with Earshot " + comment(version) + ".\n"
                 + "# Usage: sh " + RepeatFolder.SCRIPT + " [FOLDER], which gets the results; by default 'repeated'.\n"
                 + remarks.stream().map(remark -> "# " + comment(remark) + "\n").collect(Collectors.joining())
-                + inputs.copies().stream()
-                        .map(copy -> COPY + comment(copy) + "\n")
-                        .collect(Collectors.joining())
+                + copies.stream().map(copy -> COPY + comment(copy) + "\n").collect(Collectors.joining())
                 + """
                 set -e
                 mkdir -p -- "${1:-repeated}"

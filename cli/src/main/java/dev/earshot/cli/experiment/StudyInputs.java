@@ -57,11 +57,15 @@ final class StudyInputs {
     /** Whether the study has read this very file, by whatever path. */
     boolean contains(Path file) throws IOException {
         for (Path input : contents.keySet()) {
-            if (Files.exists(input) && Files.exists(file) && Files.isSameFile(input, file)) {
+            if (isSameFile(input, file)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean isSameFile(Path one, Path other) throws IOException {
+        return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
     }
 
     /** The files that could not be read, by their paths from the working directory. */
@@ -103,20 +107,28 @@ final class StudyInputs {
         return top;
     }
 
-    /** The places of the copies. */
-    List<String> copies() {
-        Path top = top();
-        return contents.keySet().stream()
-                .map(file -> portable(top.relativize(file)))
-                .toList();
+    /** The places of the copies in the folder. A file that is in its place already is no copy: it may be the user's only one. */
+    List<String> copies(Path folder) throws IOException {
+        return copiedFiles(folder).keySet().stream().map(StudyInputs::portable).toList();
     }
 
     void copyTo(Path folder) throws IOException {
-        Path top = top();
-        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
-            Path copy = folder.resolve(top.relativize(file.getKey()));
+        for (Map.Entry<Path, byte[]> file : copiedFiles(folder).entrySet()) {
+            Path copy = folder.resolve(file.getKey());
             Files.createDirectories(copy.resolveSibling(".").normalize());
             Files.write(copy, file.getValue());
         }
+    }
+
+    private Map<Path, byte[]> copiedFiles(Path folder) throws IOException {
+        Path top = top();
+        Map<Path, byte[]> byPlace = new LinkedHashMap<>();
+        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+            Path place = top.relativize(file.getKey());
+            if (!isSameFile(file.getKey(), folder.resolve(place))) {
+                byPlace.put(place, file.getValue());
+            }
+        }
+        return byPlace;
     }
 }
