@@ -159,7 +159,44 @@ class UnusedClaimsTest {
         String slow = "new Live(\"slow\", 2).specify(spec);";
 
         assertUnused(".more", sampled("static final Live more = new Live(\"fast\", 1);", slow, LIVE));
-        assertExit(0, sampled("static final Live more = new Live(\"slow\", 2);", slow, LIVE));
+        assertExit(0, sampled("static final Live more = new Live(\"same\", 2);", slow, LIVE));
+    }
+
+    /** Each case is the type of a captured value, the stated value and another. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "String|\"a\"|\"b\"",
+                "Side|Side.LEFT|Side.RIGHT",
+                "List<Box>|List.of(new Box(1))|List.of(new Box(2))",
+                "Map<Side, int[]>|Map.of(Side.LEFT, new int[] {1})|Map.of(Side.LEFT, new int[] {2})",
+                "Optional<Class<?>>|Optional.of(Side.class)|Optional.of(Box.class)",
+                "Ring|new Ring(1)|new Ring(2)"
+            })
+    void under_another_name_a_claim_is_stated_only_with_the_same_values(String example) throws IOException {
+        String[] parts = example.split("\\|", -1);
+        String stated = "new With(\"first\", " + parts[1] + ").specify(spec);";
+        String types = """
+                enum Side { LEFT, RIGHT }
+                record Box(int k) {}
+                class Ring { final int k; final Ring next = this; Ring(int k) { this.k = k; } }
+                record With(String label, %s value) implements Specification<Still> {
+                    public void specify(Spec<Still> s) { s.property(label + " has a value", g -> value != null); }
+                }
+                """.formatted(parts[0]);
+
+        assertExit(0, sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
+        assertUnused(
+                ".more", sampled("static final With more = new With(\"second\", " + parts[2] + ");", stated, types));
+    }
+
+    @Test
+    void a_claim_that_is_stated_for_one_round_does_not_cover_all_rounds() throws IOException {
+        String shared =
+                "static final StateClaim<Still> OK = g -> true; static final Part more = s -> s.invariant(\"b\", OK)";
+
+        assertUnused(".more", withMember(shared + ";|spec.invariant(\"a\", OK).after(Stay.class);"));
+        assertExit(0, withMember(shared + ".after(Stay.class);|spec.invariant(\"a\", OK).after(Stay.class);"));
     }
 
     @Test
@@ -279,6 +316,7 @@ class UnusedClaimsTest {
                 "static final Extra more = new Extra();|new Extra().specify(spec);",
                 "public static Extra more() { return new Extra(); }"
                         + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",
+                "static final Bound more = new Bound(\"other\", 1);|new Bound(\"low\", 1).specify(spec);",
                 "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static Bound more(int k) { return new Bound(\"low\", k); }|new Bound(\"low\", 1).specify(spec);",
                 "static Part more() { throw new IllegalStateException(); }|",

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -175,7 +176,8 @@ public final class ConstantPool {
     /** The binary names of the classes in which it calls a method, or may read a field, of this name. */
     Stream<String> owners(String member) {
         return references.stream()
-                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]]) && (!it.isField() || mayRead(it)))
+                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]])
+                        && (!it.isField() || mayRead(it, 0, members.length)))
                 .map(this::ownerOf);
     }
 
@@ -183,9 +185,30 @@ public final class ConstantPool {
         return texts[classes[reference.owner()]].replace('/', '.');
     }
 
+    /** Whether a method whose name passes the test may read a field of this name. */
+    boolean mayRead(String field, Predicate<String> isReader) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        skipMembers(in);
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            in.skipBytes(2);
+            boolean counts = isReader.test(texts[in.readUnsignedShort()]);
+            in.skipBytes(2);
+            int start = members.length - in.available();
+            skipAttributes(in);
+            int stop = members.length - in.available();
+            if (counts
+                    && references.stream()
+                            .anyMatch(it ->
+                                    field.equals(texts[memberNames[it.nameAndType()]]) && mayRead(it, start, stop))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Looks for the bytes of the instruction without decoding the code, so it misses no read. */
-    private boolean mayRead(Reference field) {
-        for (int i = 0; i + 2 < members.length; i++) {
+    private boolean mayRead(Reference field, int start, int stop) {
+        for (int i = start; i + 2 < stop; i++) {
             if ((members[i] == GETSTATIC || members[i] == GETFIELD)
                     && members[i + 1] == (byte) (field.index() >> 8)
                     && members[i + 2] == (byte) field.index()) {

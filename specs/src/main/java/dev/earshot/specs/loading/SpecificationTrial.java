@@ -1,8 +1,6 @@
 package dev.earshot.specs.loading;
 
-import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -21,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * cannot be made without arguments shows no such claim, since a good algorithm must never be refused.
  *
  * <p>It runs on copies of the classes, since code that nothing uses must not change the static fields of the chosen
- * specification. Claims are compared by name. Two claims of one name cannot be stated together, so a declaration that repeats a
- * name is an alternative to the chosen claims, and not a forgotten addition.
+ * specification.
  */
 @NullMarked
 final class SpecificationTrial {
@@ -62,15 +59,8 @@ final class SpecificationTrial {
         List<Class<?>> copiedRounds =
                 rounds.stream().<Class<?>>map(copies::copyOf).toList();
         return instances.stream()
-                .flatMap(instance -> names(run(instance, copiedRounds)))
-                .filter(name -> names(stated).noneMatch(name::equals))
+                .flatMap(instance -> ClaimComparison.missing(run(instance, copiedRounds), stated))
                 .findFirst();
-    }
-
-    private static Stream<String> names(Spec<?> spec) {
-        return Stream.concat(
-                spec.claims().stream().map(Claim::name),
-                spec.terminations().stream().map(GoodPhases::name));
     }
 
     private static <P> Spec<P> run(Specification<P> specification, List<Class<?>> rounds) {

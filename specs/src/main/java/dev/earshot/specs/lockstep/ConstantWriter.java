@@ -2,13 +2,12 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.types.SerializedLambdas;
 import dev.earshot.specs.types.StringLikeType;
 import dev.earshot.specs.types.ValueKind;
 import dev.earshot.specs.values.CompositeValues;
-import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -163,7 +162,7 @@ final class ConstantWriter {
 
     /** A lambda is known by its method and by what it has captured. Only a serialisable one names its method. */
     private ConstantText lambda(Object lambda) {
-        Optional<SerializedLambda> form = serialised(lambda);
+        Optional<SerializedLambda> form = SerializedLambdas.of(lambda);
         if (form.isEmpty()) {
             ConstantText captured = joined("lambda[", members(lambda), "]");
             return new ConstantText(captured.shown(), lambda.getClass().getName() + captured.exact());
@@ -177,19 +176,6 @@ final class ConstantWriter {
                 owner.substring(owner.lastIndexOf('/') + 1) + "::" + form.get().getImplMethodName();
         ConstantText text = captured.isEmpty() ? ConstantText.plain(method) : joined(method + "[", captured, "]");
         return new ConstantText(text.shown(), owner + form.get().getImplMethodSignature() + text.exact());
-    }
-
-    private static Optional<SerializedLambda> serialised(Object lambda) {
-        if (!(lambda instanceof Serializable)) {
-            return Optional.empty();
-        }
-        try {
-            Method form = lambda.getClass().getDeclaredMethod("writeReplace");
-            form.setAccessible(true);
-            return Optional.of((SerializedLambda) form.invoke(lambda));
-        } catch (ReflectiveOperationException | RuntimeException closed) {
-            return Optional.empty();
-        }
     }
 
     private static ConstantText pair(ConstantText key, ConstantText value) {
