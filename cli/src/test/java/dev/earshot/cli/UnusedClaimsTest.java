@@ -169,7 +169,8 @@ class UnusedClaimsTest {
                 "String|\"a\"|\"b\"",
                 "Side|Side.LEFT|Side.RIGHT",
                 "List<Box>|List.of(new Box(1))|List.of(new Box(2))",
-                "Map<Side, int[]>|Map.of(Side.LEFT, new int[] {1})|Map.of(Side.LEFT, new int[] {2})",
+                "int[]|new int[] {1}|new int[] {2}",
+                "Runnable|Box.FIRST|Box.SECOND",
                 "Optional<Class<?>>|Optional.of(Side.class)|Optional.of(Box.class)",
                 "Ring|new Ring(1)|new Ring(2)"
             })
@@ -178,7 +179,7 @@ class UnusedClaimsTest {
         String stated = "new With(\"first\", " + parts[1] + ").specify(spec);";
         String types = """
                 enum Side { LEFT, RIGHT }
-                record Box(int k) {}
+                record Box(int k) { static final Runnable FIRST = () -> {}, SECOND = () -> {}; }
                 class Ring { final int k; final Ring next = this; Ring(int k) { this.k = k; } }
                 record With(String label, %s value) implements Specification<Still> {
                     public void specify(Spec<Still> s) { s.property(label + " has a value", g -> value != null); }
@@ -188,6 +189,31 @@ class UnusedClaimsTest {
         assertExit(0, sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
         assertUnused(
                 ".more", sampled("static final With more = new With(\"second\", " + parts[2] + ");", stated, types));
+    }
+
+    /** Each case is a claim that reads {@code mode}. Its name is made of the other fields, within a lambda. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "this::isLax",
+                "g -> mode().isEmpty()",
+                "g -> g.forAll(p -> isLax(g))",
+                "g -> Helper.isLax(this)",
+                "g -> isInherited()"
+            })
+    void only_the_fields_that_a_claim_reads_tell_it_from_another(String claim) throws IOException {
+        String stated = "new Mode(\"lemma\", 1, \"\").specify(spec);";
+        String types = """
+                interface Moded { String mode(); default boolean isInherited() { return mode().isEmpty(); } }
+                class Helper { static boolean isLax(Moded it) { return it.mode().isEmpty(); } }
+                record Mode(String label, int id, String mode) implements Specification<Still>, Moded {
+                    boolean isLax(Global<Still> g) { return mode.isEmpty(); }
+                    public void specify(Spec<Still> s) { List.of(1).forEach(k -> s.property(label + id + k, %s)); }
+                }
+                """.formatted(claim);
+
+        assertExit(0, sampled("static final Mode more = new Mode(\"fact\", 2, \"\");", stated, types));
+        assertUnused(".more", sampled("static final Mode more = new Mode(\"fact\", 2, \"strict\");", stated, types));
     }
 
     @Test
@@ -320,6 +346,7 @@ class UnusedClaimsTest {
                 "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static Bound more(int k) { return new Bound(\"low\", k); }|new Bound(\"low\", 1).specify(spec);",
                 "static Part more() { throw new IllegalStateException(); }|",
+                "static final Part more = s -> { throw new Error(\"not written yet\"); };|",
                 "static final Base<Still, Other> more = new Base<>() {};|",
                 "static final Claims CLAIMS = new Claims();|",
                 "static class Kit { enum More implements Specification<Still> { A, B;" + SPECIFY + "} }"

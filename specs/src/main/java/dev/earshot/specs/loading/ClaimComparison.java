@@ -7,6 +7,7 @@ import dev.earshot.specs.Spec.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -20,19 +21,25 @@ import org.jspecify.annotations.NullMarked;
 final class ClaimComparison {
     private ClaimComparison() {}
 
-    /** The names of the offered claims and terminations that are not among the stated ones. */
-    static Stream<String> missing(Spec<?> offered, Spec<?> stated) {
+    /**
+     * The names of the offered claims and terminations that are not among the stated ones.
+     *
+     * @param restated what the chosen specification states with the classes of the offered claims, which are copies
+     */
+    static Stream<String> missing(Spec<?> offered, Spec<?> stated, Supplier<Spec<?>> restated) {
         Set<String> names = Stream.concat(
                         stated.claims().stream().map(Claim::name),
                         stated.terminations().stream().map(GoodPhases::name))
                 .collect(Collectors.toSet());
         Stream<String> claims = offered.claims().stream()
                 .filter(claim -> !names.contains(claim.name()))
-                .filter(claim -> stated.claims().stream().noneMatch(it -> covers(it, claim)))
+                .filter(claim -> restated.get().claims().stream()
+                        .noneMatch(it -> names.contains(it.name()) && covers(it, claim)))
                 .map(Claim::name);
         Stream<String> terminations = offered.terminations().stream()
                 .filter(phases -> !names.contains(phases.name()))
-                .filter(phases -> stated.terminations().stream().noneMatch(it -> covers(it, phases)))
+                .filter(phases -> restated.get().terminations().stream()
+                        .noneMatch(it -> names.contains(it.name()) && covers(it, phases)))
                 .map(GoodPhases::name);
         return Stream.concat(claims, terminations);
     }
@@ -41,7 +48,7 @@ final class ClaimComparison {
         boolean isAsStrong = stated.kind() == offered.kind()
                 || (stated.kind() == Claim.Kind.INVARIANT && offered.kind() == Claim.Kind.PROPERTY);
         boolean isCheckedAsOften = stated.after().isEmpty()
-                || (!offered.after().isEmpty() && roundsOf(stated).containsAll(roundsOf(offered)));
+                || (!offered.after().isEmpty() && stated.after().containsAll(offered.after()));
         return isAsStrong && isCheckedAsOften && CodeComparison.areSame(codeOf(stated), codeOf(offered));
     }
 
@@ -51,10 +58,6 @@ final class ClaimComparison {
         } catch (ProtocolException hasNoGoal) {
             return false;
         }
-    }
-
-    private static List<String> roundsOf(Claim<?> claim) {
-        return claim.after().stream().map(Class::getName).toList();
     }
 
     private static Object codeOf(Claim<?> claim) {

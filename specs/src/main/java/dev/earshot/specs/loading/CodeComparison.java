@@ -7,7 +7,6 @@ import dev.earshot.specs.types.SerializedLambdas;
 import java.io.IOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,35 +15,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells whether two claims have the same code and have captured the same values. One of them may be of {@link ClassCopies},
- * so classes and methods are compared by name. What cannot be compared differs.
- */
+/** Tells whether two claims have the same code, and whether that code reads the same captured values. */
 @NullMarked
 final class CodeComparison {
     /** The pairs that have been met, since captured objects may form a cycle. */
     private final Map<Object, List<Object>> met = new IdentityHashMap<>();
 
+    /** An object, as a label that {@code equals} compares, and the objects that it holds. */
+    private record Content(Object label, List<? extends @Nullable Object> parts) {}
+
     private CodeComparison() {}
 
+    /** False if they cannot be compared. */
     static boolean areSame(Object one, Object other) {
         try {
             return new CodeComparison().same(one, other);
-        } catch (IllegalAccessException | IOException | RuntimeException | StackOverflowError e) {
+        } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
             return false;
         }
     }
 
-    private boolean same(@Nullable Object one, @Nullable Object other) throws IllegalAccessException, IOException {
-        if (one == null || other == null) {
-            return one == null && other == null;
+    @SuppressWarnings("ReferenceEquality")
+    private boolean same(@Nullable Object one, @Nullable Object other) throws IOException {
+        if (one == null || other == null || one == other) {
+            return one == other;
         }
-        List<Object> partners = met.computeIfAbsent(one, first -> new ArrayList<>());
+        List<Object> partners = met.computeIfAbsent(one, any -> new ArrayList<>());
         if (partners.stream().anyMatch(partner -> partner == other)) {
             return true;
         }
@@ -63,10 +64,7 @@ final class CodeComparison {
         return true;
     }
 
-    /** An object, as a label that is equal in all loaders, and the objects that it holds. */
-    private record Content(Object label, List<? extends @Nullable Object> parts) {}
-
-    private static Content contentOf(Object value) throws IllegalAccessException, IOException {
+    private static Content contentOf(Object value) throws IOException {
         Optional<SerializedLambda> lambda = SerializedLambdas.of(value);
         if (lambda.isPresent()) {
             return contentOfLambda(lambda.get());
@@ -75,70 +73,39 @@ final class CodeComparison {
             // each run of specify has its own
             return new Content(Spec.class, List.of());
         }
-        if (value instanceof Class<?> type) {
-            return new Content(Class.class, List.of(type.getName()));
-        }
-        if (value instanceof Enum<?> constant) {
-            return new Content(Enum.class, List.of(constant.getDeclaringClass(), constant.name()));
-        }
         if (value instanceof Object[] array) {
             return new Content(Object[].class, Arrays.asList(array));
         }
-        if (value.getClass().isArray() || ObjectReflection.isOfJdk(value.getClass())) {
-            return contentOfJdkObject(value);
+        Class<?> type = value.getClass();
+        if (ObjectReflection.isOfJdk(type) || value instanceof Enum<?>) {
+            return value instanceof Collection<?> elements
+                    ? new Content(Collection.class, new ArrayList<>(elements))
+                    : new Content(value, List.of());
         }
-        return new Content(value.getClass().getName(), fieldValues(value));
+        return new Content(type, Arrays.asList(ObjectReflection.of(type).parts(value)));
     }
 
-    private static Content contentOfLambda(SerializedLambda form) {
+    private static Content contentOfLambda(SerializedLambda lambda) throws IOException {
+        List<@Nullable Object> captured = new ArrayList<>();
+        for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
+            Object value = lambda.getCapturedArg(i);
+            captured.add(value instanceof Specification<?> ? readPart(value, lambda) : value);
+        }
         return new Content(
-                List.of(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature()),
-                IntStream.range(0, form.getCapturedArgCount())
-                        .mapToObj(form::getCapturedArg)
+                List.of(lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature()), captured);
+    }
+
+    /** A claim captures its whole specification, also the fields that only name or select claims. */
+    private static List<Object> readPart(Object specification, SerializedLambda lambda) throws IOException {
+        Class<?> type = specification.getClass();
+        Set<String> read = FieldReads.of(lambda, type);
+        List<Field> fields = ObjectReflection.of(type).fields();
+        @Nullable Object[] values = ObjectReflection.of(type).parts(specification);
+        return List.of(
+                type,
+                IntStream.range(0, values.length)
+                        .filter(i -> read.contains(fields.get(i).getName()))
+                        .mapToObj(i -> values[i])
                         .toList());
-    }
-
-    private static Content contentOfJdkObject(Object value) {
-        if (value instanceof Collection<?> elements) {
-            return new Content(Collection.class, new ArrayList<>(elements));
-        }
-        if (value instanceof Map<?, ?> map) {
-            return new Content(Map.class, List.of(map.keySet(), map.values()));
-        }
-        if (value instanceof Optional<?> optional) {
-            return new Content(Optional.class, optional.stream().toList());
-        }
-        return new Content(value, List.of());
-    }
-
-    private static List<@Nullable Object> fieldValues(Object value) throws IllegalAccessException, IOException {
-        List<Class<?>> hierarchy = Stream.<Class<?>>iterate(
-                        value.getClass(), type -> !ObjectReflection.isOfJdk(type), Class::getSuperclass)
-                .toList();
-        List<@Nullable Object> values = new ArrayList<>();
-        for (Class<?> type : hierarchy) {
-            for (Field field : type.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())
-                        && !(value instanceof Specification<?> && onlyNamesClaims(field, hierarchy))) {
-                    field.setAccessible(true);
-                    values.add(field.get(value));
-                }
-            }
-        }
-        return values;
-    }
-
-    /** A claim captures its whole specification, also the strings from which names are made. No lambda reads those. */
-    private static boolean onlyNamesClaims(Field field, List<Class<?>> hierarchy) throws IOException {
-        if (field.getType() != String.class) {
-            return false;
-        }
-        for (Class<?> type : hierarchy) {
-            ConstantPool pool = UnusedSpecifications.poolOf(type).orElse(null);
-            if (pool == null || pool.mayRead(field.getName(), method -> method.startsWith("lambda$"))) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +22,14 @@ public final class ConstantPool {
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
+    private static final int METHOD_HANDLE = 15;
+    private static final int INVOKE_DYNAMIC = 18;
     private static final int UTF8 = 1;
     private static final byte LDC = 0x12;
     private static final byte LDC_W = 0x13;
+    private static final byte INVOKEVIRTUAL = (byte) 0xb6;
     private static final byte INVOKESTATIC = (byte) 0xb8;
+    private static final byte INVOKEDYNAMIC = (byte) 0xba;
     private static final byte GETSTATIC = (byte) 0xb2;
     private static final byte GETFIELD = (byte) 0xb4;
 
@@ -36,6 +39,9 @@ public final class ConstantPool {
     private final Set<Integer> used = new HashSet<>();
     private final List<Reference> references = new ArrayList<>();
     private final int[] memberNames;
+    /** For a method handle, the index of its reference; for a dynamic call, the number of its bootstrap method. */
+    private final int[] targets;
+
     private final String own;
     private final String superclass;
     private final Set<String> interfaces = new HashSet<>();
@@ -45,6 +51,9 @@ public final class ConstantPool {
     /** A field or method, by the indices of its entries. */
     private record Reference(int index, boolean isField, int owner, int nameAndType) {}
 
+    /** A field that code reads or a method that it calls, with the binary name of the class that it names for that. */
+    record Use(boolean isField, String owner, String name) {}
+
     private ConstantPool(DataInputStream in) throws IOException {
         int length = in.available();
         in.skipBytes(8);
@@ -53,6 +62,7 @@ public final class ConstantPool {
         classes = new int[count];
         strings = new int[count];
         memberNames = new int[count];
+        targets = new int[count];
         for (int i = 1; i < count; i++) {
             int tag = in.readUnsignedByte();
             if (tag == UTF8) {
@@ -67,6 +77,12 @@ public final class ConstantPool {
                 used.add(reference.owner());
             } else if (tag == NAME_AND_TYPE) {
                 memberNames[i] = in.readUnsignedShort();
+                in.skipBytes(2);
+            } else if (tag == METHOD_HANDLE) {
+                in.skipBytes(1);
+                targets[i] = in.readUnsignedShort();
+            } else if (tag == INVOKE_DYNAMIC) {
+                targets[i] = in.readUnsignedShort();
                 in.skipBytes(2);
             } else {
                 in.skipBytes(size(tag));
@@ -121,14 +137,20 @@ public final class ConstantPool {
 
     /** The attribute {@code SourceFile} (4.7.10), which a compiler may leave out. */
     Optional<String> sourceFile() throws IOException {
+        DataInputStream in = attribute("SourceFile").orElse(null);
+        return in == null ? Optional.empty() : Optional.ofNullable(texts[in.readUnsignedShort()]);
+    }
+
+    /** The content of an attribute of the class. */
+    private Optional<DataInputStream> attribute(String name) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
         skipMembers(in);
         skipMembers(in);
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             String attribute = texts[in.readUnsignedShort()];
             int length = in.readInt();
-            if ("SourceFile".equals(attribute)) {
-                return Optional.ofNullable(texts[in.readUnsignedShort()]);
+            if (name.equals(attribute)) {
+                return Optional.of(in);
             }
             in.skipBytes(length);
         }
@@ -176,8 +198,7 @@ public final class ConstantPool {
     /** The binary names of the classes in which it calls a method, or may read a field, of this name. */
     Stream<String> owners(String member) {
         return references.stream()
-                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]])
-                        && (!it.isField() || mayRead(it, 0, members.length)))
+                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]]) && (!it.isField() || mayRead(it)))
                 .map(this::ownerOf);
     }
 
@@ -185,30 +206,9 @@ public final class ConstantPool {
         return texts[classes[reference.owner()]].replace('/', '.');
     }
 
-    /** Whether a method whose name passes the test may read a field of this name. */
-    boolean mayRead(String field, Predicate<String> isReader) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
-        skipMembers(in);
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            in.skipBytes(2);
-            boolean counts = isReader.test(texts[in.readUnsignedShort()]);
-            in.skipBytes(2);
-            int start = members.length - in.available();
-            skipAttributes(in);
-            int stop = members.length - in.available();
-            if (counts
-                    && references.stream()
-                            .anyMatch(it ->
-                                    field.equals(texts[memberNames[it.nameAndType()]]) && mayRead(it, start, stop))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Looks for the bytes of the instruction without decoding the code, so it misses no read. */
-    private boolean mayRead(Reference field, int start, int stop) {
-        for (int i = start; i + 2 < stop; i++) {
+    private boolean mayRead(Reference field) {
+        for (int i = 0; i + 2 < members.length; i++) {
             if ((members[i] == GETSTATIC || members[i] == GETFIELD)
                     && members[i + 1] == (byte) (field.index() >> 8)
                     && members[i + 2] == (byte) field.index()) {
@@ -216,6 +216,50 @@ public final class ConstantPool {
             }
         }
         return false;
+    }
+
+    /** What the methods of this name may use, with the methods of the lambdas that they make. It decodes no code, so it misses none. */
+    List<Use> usesIn(String method) throws IOException {
+        Set<Integer> indices = new HashSet<>();
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        skipMembers(in);
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            in.skipBytes(2);
+            boolean counts = method.equals(texts[in.readUnsignedShort()]);
+            in.skipBytes(2);
+            int start = members.length - in.available();
+            skipAttributes(in);
+            int stop = members.length - in.available();
+            for (int at = start; counts && at + 2 < stop; at++) {
+                if (members[at] == GETFIELD || (members[at] >= INVOKEVIRTUAL && members[at] < INVOKEDYNAMIC)) {
+                    indices.add(indexAt(at + 1));
+                } else if (members[at] == INVOKEDYNAMIC && indexAt(at + 1) < targets.length) {
+                    indices.addAll(handlesOf(targets[indexAt(at + 1)]));
+                }
+            }
+        }
+        return references.stream()
+                .filter(it -> indices.contains(it.index()))
+                .map(it -> new Use(it.isField(), ownerOf(it), texts[memberNames[it.nameAndType()]]))
+                .toList();
+    }
+
+    /** The indices of the references that a bootstrap method gets as handles (4.7.23). */
+    private List<Integer> handlesOf(int bootstrap) throws IOException {
+        List<Integer> handles = new ArrayList<>();
+        DataInputStream in = attribute("BootstrapMethods").orElse(null);
+        if (in == null || bootstrap >= in.readUnsignedShort()) {
+            return handles;
+        }
+        for (int skipped = 0; skipped < bootstrap; skipped++) {
+            in.skipBytes(2);
+            in.skipBytes(2 * in.readUnsignedShort());
+        }
+        in.skipBytes(2);
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            handles.add(targets[in.readUnsignedShort()]);
+        }
+        return handles;
     }
 
     /** The string constants that are the last argument of a static method of this name. It decodes no code, so it misses none. */
@@ -305,8 +349,7 @@ public final class ConstantPool {
     private static int size(int tag) {
         return switch (tag) {
             case 5, 6 -> 8;
-            case 3, 4, 17, 18 -> 4;
-            case 15 -> 3;
+            case 3, 4, 17 -> 4;
             default -> 2;
         };
     }

@@ -55,12 +55,22 @@ final class SpecificationTrial {
     }
 
     /** The name of the first of its claims that is not among the stated ones. */
-    Optional<String> unstatedClaim(List<Class<?>> rounds, Spec<?> stated) {
+    Optional<String> unstatedClaim(Class<?> process, List<Class<?>> rounds, Spec<?> stated) {
         List<Class<?>> copiedRounds =
                 rounds.stream().<Class<?>>map(copies::copyOf).toList();
         return instances.stream()
-                .flatMap(instance -> ClaimComparison.missing(run(instance, copiedRounds), stated))
+                .flatMap(instance -> ClaimComparison.missing(
+                        run(instance, copiedRounds), stated, () -> runChosen(process, copiedRounds)))
                 .findFirst();
+    }
+
+    private Spec<?> runChosen(Class<?> process, List<Class<?>> copiedRounds) {
+        return SpecificationLookup.of(process).map(copies::copyOf).stream()
+                .flatMap(type -> Stream.of(type.getDeclaredConstructors()))
+                .flatMap(constructor -> instanceFrom(constructor).stream())
+                .<Spec<?>>map(chosen -> run(chosen, copiedRounds))
+                .findFirst()
+                .orElseGet(() -> new Spec<>(copiedRounds));
     }
 
     private static <P> Spec<P> run(Specification<P> specification, List<Class<?>> rounds) {
@@ -68,7 +78,7 @@ final class SpecificationTrial {
         try {
             specification.specify(spec);
             return spec;
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             // it may build on the statements of its caller; what it has stated so far still counts
             return spec;
         }
@@ -77,7 +87,7 @@ final class SpecificationTrial {
     private static Optional<Specification<?>> instanceFrom(Member source) {
         try {
             return valueOf(source) instanceof Specification<?> made ? Optional.of(made) : Optional.empty();
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError | AssertionError e) {
+        } catch (ReflectiveOperationException | RuntimeException | Error e) {
             return Optional.empty();
         }
     }

@@ -69,7 +69,7 @@ public final class UnreferencedSpecFinder {
         Found found = FOUND.get(process);
         Map<String, String> losses = new TreeMap<>();
         found.trials()
-                .forEach((name, trial) -> trial.unstatedClaim(rounds, stated)
+                .forEach((name, trial) -> trial.unstatedClaim(process, rounds, stated)
                         .ifPresent(claim -> losses.put(name, ", so its claim \"" + claim + "\" is not stated")));
         found.unused().forEach(name -> losses.put(name, ""));
         return losses.entrySet().stream()
