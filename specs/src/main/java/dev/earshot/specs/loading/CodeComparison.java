@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CodeComparison {
     /** The pairs that have been met, since captured objects may form a cycle. */
-    private final Map<Object, List<Object>> met = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Object>> met = new IdentityHashMap<>();
 
     /** An object, as a label that {@code equals} compares, and the objects that it holds. */
     private record Content(Object label, List<? extends @Nullable Object> parts) {}
