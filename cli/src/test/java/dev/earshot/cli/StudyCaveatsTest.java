@@ -177,6 +177,20 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void under_a_rate_a_run_with_few_arrivals_is_not_taken_for_a_slow_one() {
+        Study study =
+                lastVoting().with("load=rate(5/s)", "instances=100", "limit=2s", "repetitions=30", "timeout=100ms");
+
+        assertThat(study.with("delay=2ms,20ms").run("--out", "e").out())
+                .contains("lowest mean latency: delay=2ms; worse: 20ms");
+
+        study.with("delay=2ms").run("--out", "fast");
+        study.with("delay=20ms").run("--out", "slow");
+        Ran compared = Ran.in(folder, "experiment", "compare", "fast", "slow", "--ignore", "delay");
+        assertThat(compared.out()).contains("regressions=1").doesNotContain("cannot be ranked");
+    }
+
+    @Test
     void a_warm_up_that_cannot_end_is_refused() {
         Ran ran = lastVoting().with("delay=none", "warm-up=1s").run("--out", "e");
 

@@ -69,11 +69,11 @@ public final class ComparedRuns {
         final Set<List<String>> settings = new LinkedHashSet<>();
 
         /** @param part the part of its instances that the run decided */
-        void add(Run run, double part) {
+        void add(Run run, double part, boolean isClosedLoop) {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
-            finished.add(run.measured());
+            finished.add(run.measured(), isClosedLoop);
             origins = origins.plus(run.measured().origins());
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "

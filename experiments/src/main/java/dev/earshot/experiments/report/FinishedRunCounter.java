@@ -8,21 +8,26 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Counts the runs of one setting that finished. Latencies are pooled by instance, so a slow run that its limit cuts off
- * weighs less than a fast one. It counts only if it has at least half as many latencies as the run that has the most.
+ * Counts the runs of one setting that finished. Latencies are pooled by instance, so in a closed loop a slow run that its
+ * limit cuts off weighs less than a fast one. It counts only if it has at least half as many latencies as the run that has
+ * the most. Under a rate, chance decides how many instances a run has, and not its speed.
  */
 @NullMarked
 final class FinishedRunCounter {
-    /** The number of latencies of each run that was still deciding at its limit. */
+    /** The number of latencies of each closed loop that was still deciding at its limit. */
     private final List<Long> cutOff = new ArrayList<>();
 
     private long mostLatencies;
     private int complete;
     private int runs;
 
-    void add(Measurements run) {
+    void add(Measurements run, boolean isClosedLoop) {
         runs++;
         if (!run.isFinished()) {
+            return;
+        }
+        if (!isClosedLoop) {
+            complete++;
             return;
         }
         long latencies = run.histogram().map(LatencyHistogram::count).orElse(0L);

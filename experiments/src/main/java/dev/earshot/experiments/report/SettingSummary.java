@@ -70,7 +70,8 @@ public record SettingSummary(
     /** How many of its runs finished. */
     public FinishedRuns finished() {
         FinishedRunCounter finished = new FinishedRunCounter();
-        runs.forEach(run -> finished.add(run.measured()));
+        runs.forEach(
+                run -> finished.add(run.measured(), setting.parameters().load().rate() == 0));
         return finished.count();
     }
 
