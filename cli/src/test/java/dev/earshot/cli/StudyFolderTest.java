@@ -118,6 +118,55 @@ class StudyFolderTest {
     }
 
     @Test
+    void an_edited_copy_is_not_replaced() throws IOException {
+        study();
+        Path copy = Files.writeString(work.resolve("e/repeat/my studies/delays.csv"), "7\n8\n");
+
+        assertThat(study("--replace").err()).contains("a copy would replace your file", "delays.csv");
+        assertThat(copy).hasContent("7\n8\n");
+
+        Files.delete(copy);
+        assertThat(study().err()).doesNotContain("your file");
+        assertThat(copy).hasSameBinaryContentAs(work.resolve("my studies/delays.csv"));
+    }
+
+    @Test
+    void nor_is_a_file_that_never_was_a_copy() throws IOException {
+        study();
+        Files.copy(work.resolve(STUDY), work.resolve("my studies/next.yaml"));
+        Path mine = Files.writeString(work.resolve("e/repeat/my studies/next.yaml"), "mine");
+
+        Ran ran = Ran.in(work, "experiment", "my studies/next.yaml", "--out", "e");
+
+        assertThat(ran.err()).contains("a copy would replace your file", "next.yaml");
+        assertThat(mine).hasContent("mine");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void nor_one_to_which_a_link_among_the_copies_leads() throws IOException {
+        study();
+        Path copy = work.resolve("e/repeat/my studies/delays.csv");
+        Path mine = Files.move(copy, work.resolve("mine.csv"));
+        Files.createSymbolicLink(copy, mine);
+        Files.writeString(work.resolve("my studies/delays.csv"), "7\n8\n");
+
+        assertThat(study("--replace").err()).contains("a copy would replace your file");
+        assertThat(mine).hasContent("4\n6\n5\n");
+    }
+
+    @Test
+    void a_copy_that_the_study_reads_by_its_absolute_path_stays() throws IOException {
+        study();
+        Path copy = work.resolve("e/repeat/my studies/delays.csv").toAbsolutePath();
+
+        Ran ran = study("--set", "delay=measured(" + copy + ", ms)", "--replace");
+
+        assertThat(ran.exit()).as(ran.both()).isZero();
+        assertThat(copy).exists();
+    }
+
+    @Test
     void added_values_leave_no_plot_or_row_of_the_smaller_study() throws IOException {
         study("--set", "rows=instances");
 

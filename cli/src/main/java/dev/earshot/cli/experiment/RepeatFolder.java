@@ -2,6 +2,7 @@ package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.sources.ContentHash;
 import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
@@ -15,8 +16,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +73,7 @@ final class RepeatFolder {
         for (LoadedFile file : experiment.files()) {
             if (new File(file.name()).isAbsolute() || file.name().startsWith("~")) {
                 remarks.add("It reads " + file.name() + ", which is not copied, since it is named by that very path.");
+                inputs.addUncopied(file.path());
             } else {
                 inputs.add(file.path());
             }
@@ -173,18 +177,45 @@ final class RepeatFolder {
                 return;
             }
             Files.createDirectories(folder);
-            // an earlier copy of a delay file could be found in place of the present one
-            for (Path earlier : RepeatScript.copies(folder.resolve(SCRIPT))) {
-                if (!inputs.contains(earlier)) {
-                    Files.deleteIfExists(earlier);
-                }
-            }
-            Files.writeString(
-                    folder.resolve(SCRIPT),
-                    RepeatScript.text(version, remarks, inputs.copies(folder), inputs.workingDirectory(), arguments));
-            inputs.copyTo(folder);
+            replaceCopies(folder.toRealPath(), version);
         } catch (IOException e) {
             throw new UncheckedIOException("the files of the study cannot be copied to " + folder, e);
+        }
+    }
+
+    /** Only an earlier copy is deleted or replaced, and only if it is unchanged and the study does not read it. */
+    private void replaceCopies(Path folder, String version) throws IOException {
+        List<Path> disposable = new ArrayList<>();
+        for (Path earlier : RepeatScript.unchangedCopies(folder.resolve(SCRIPT))) {
+            if (!inputs.contains(earlier)) {
+                disposable.add(earlier);
+            }
+        }
+        Map<String, byte[]> copies = new LinkedHashMap<>();
+        for (Map.Entry<String, byte[]> file : inputs.byPlace().entrySet()) {
+            Path target = folder.resolve(file.getKey());
+            if (disposable.contains(target) || !Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                copies.put(file.getKey(), file.getValue());
+            } else if (!Files.isRegularFile(target)
+                    || !ContentHash.of(target).equals(ContentHash.of(file.getValue()))) {
+                console.err()
+                        .println(
+                                "note: a copy would replace your file " + target + ", so the folder " + NAME
+                                        + " stays as it is and does not repeat this study; move that file, and run the study again");
+                return;
+            }
+        }
+        // an earlier copy of a delay file could be found in place of the present one
+        for (Path earlier : disposable) {
+            Files.deleteIfExists(earlier);
+        }
+        Files.writeString(
+                folder.resolve(SCRIPT),
+                RepeatScript.text(version, remarks, copies, inputs.workingDirectory(), arguments));
+        for (Map.Entry<String, byte[]> copy : copies.entrySet()) {
+            Path target = folder.resolve(copy.getKey());
+            Files.createDirectories(target.resolveSibling(".").normalize());
+            Files.write(target, copy.getValue());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.cli.sources.ContentHash;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,19 +21,27 @@ final class RepeatScript {
     private static final String START = "#!/bin/sh\n# Repeats a study";
 
     private static final String COPY = "# Copied: ";
+    private static final Pattern COPY_LINE = Pattern.compile(COPY + "(\\p{XDigit}{64}) (.+)");
 
     private RepeatScript() {}
 
     /**
+     * @param copies the content of each, by its place
      * @param directory the place of the working directory among the copies; empty if it is their top
      * @param arguments of {@code earshot experiment}
      */
     static String text(
-            String version, List<String> remarks, List<String> copies, String directory, List<String> arguments) {
+            String version,
+            List<String> remarks,
+            Map<String, byte[]> copies,
+            String directory,
+            List<String> arguments) {
         return START + " that was run with Earshot " + comment(version) + ".\n"
                 + "# Usage: sh " + RepeatFolder.SCRIPT + " [FOLDER], which gets the results; by default 'repeated'.\n"
                 + remarks.stream().map(remark -> "# " + comment(remark) + "\n").collect(Collectors.joining())
-                + copies.stream().map(copy -> COPY + comment(copy) + "\n").collect(Collectors.joining())
+                + copies.entrySet().stream()
+                        .map(copy -> COPY + ContentHash.of(copy.getValue()) + " " + comment(copy.getKey()) + "\n")
+                        .collect(Collectors.joining())
                 + """
                 set -e
                 mkdir -p -- "${1:-repeated}"
@@ -53,17 +65,22 @@ final class RepeatScript {
         return word.matches("[\\w./:@%+,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** The copies that a script lists, as far as they are files in its folder. */
-    static List<Path> copies(Path script) throws IOException {
+    /** The real paths of the copies that a script lists, as far as they are in its folder and still have their hashes. */
+    static List<Path> unchangedCopies(Path script) throws IOException {
         if (!isAt(script)) {
             return List.of();
         }
         Path folder = script.resolveSibling(".").toRealPath();
         List<Path> copies = new ArrayList<>();
         for (String line : new String(Files.readAllBytes(script), StandardCharsets.UTF_8).split("\n", -1)) {
-            File copy = line.startsWith(COPY) ? new File(folder.toFile(), line.substring(COPY.length())) : null;
-            if (copy != null && copy.isFile() && copy.toPath().toRealPath().startsWith(folder)) {
-                copies.add(copy.toPath());
+            Matcher listed = COPY_LINE.matcher(line);
+            if (listed.matches() && new File(folder.toFile(), listed.group(2)).isFile()) {
+                Path copy = folder.resolve("./" + listed.group(2)).normalize();
+                if (copy.startsWith(folder)
+                        && copy.equals(copy.toRealPath())
+                        && ContentHash.of(copy).equals(listed.group(1))) {
+                    copies.add(copy);
+                }
             }
         }
         return copies;

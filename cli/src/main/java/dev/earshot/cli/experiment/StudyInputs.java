@@ -21,6 +21,9 @@ final class StudyInputs {
     private final Path directory;
     private final Map<Path, byte[]> contents = new LinkedHashMap<>();
     private final List<String> missing = new ArrayList<>();
+    /** All files that the study reads, copied or not. */
+    private final List<Path> read = new ArrayList<>();
+
     private long bytes;
 
     StudyInputs(Path directory) {
@@ -34,6 +37,7 @@ final class StudyInputs {
 
     /** The same, for a copy that is to have another place. */
     void addAs(Path file, Path place) {
+        addUncopied(file);
         Path path = absolute(place);
         try {
             if (contents.containsKey(path)) {
@@ -48,6 +52,11 @@ final class StudyInputs {
         missing.add(relative(path));
     }
 
+    /** Notes a file that the study reads, and that gets no copy. */
+    void addUncopied(Path file) {
+        read.add(file);
+    }
+
     /** Takes this for the content of a file. */
     void add(Path file, byte[] content) {
         contents.put(absolute(file), content);
@@ -56,16 +65,12 @@ final class StudyInputs {
 
     /** Whether the study has read this very file, by whatever path. */
     boolean contains(Path file) throws IOException {
-        for (Path input : contents.keySet()) {
-            if (isSameFile(input, file)) {
+        for (Path input : read) {
+            if (Files.exists(input) && Files.isSameFile(input, file)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static boolean isSameFile(Path one, Path other) throws IOException {
-        return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
     }
 
     /** The files that could not be read, by their paths from the working directory. */
@@ -107,28 +112,11 @@ final class StudyInputs {
         return top;
     }
 
-    /** The places of the copies in the folder. A file that is in its place already is no copy: it may be the user's only one. */
-    List<String> copies(Path folder) throws IOException {
-        return copiedFiles(folder).keySet().stream().map(StudyInputs::portable).toList();
-    }
-
-    void copyTo(Path folder) throws IOException {
-        for (Map.Entry<Path, byte[]> file : copiedFiles(folder).entrySet()) {
-            Path copy = folder.resolve(file.getKey());
-            Files.createDirectories(copy.resolveSibling(".").normalize());
-            Files.write(copy, file.getValue());
-        }
-    }
-
-    private Map<Path, byte[]> copiedFiles(Path folder) throws IOException {
+    /** The content of each file, by the place of its copy. */
+    Map<String, byte[]> byPlace() {
         Path top = top();
-        Map<Path, byte[]> byPlace = new LinkedHashMap<>();
-        for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
-            Path place = top.relativize(file.getKey());
-            if (!isSameFile(file.getKey(), folder.resolve(place))) {
-                byPlace.put(place, file.getValue());
-            }
-        }
+        Map<String, byte[]> byPlace = new LinkedHashMap<>();
+        contents.forEach((file, content) -> byPlace.put(portable(top.relativize(file)), content));
         return byPlace;
     }
 }

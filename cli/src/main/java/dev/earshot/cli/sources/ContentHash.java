@@ -12,14 +12,16 @@ import java.util.HexFormat;
 import java.util.SortedMap;
 
 /** SHA-256, as 64 hexadecimal digits. */
-final class ContentHash {
+public final class ContentHash {
     private ContentHash() {}
 
-    static String of(byte[] bytes) {
+    /** The hash of these bytes. */
+    public static String of(byte[] bytes) {
         return HexFormat.of().formatHex(sha256().digest(bytes));
     }
 
-    static String of(Path file) throws IOException {
+    /** The hash of what the file holds. */
+    public static String of(Path file) throws IOException {
         MessageDigest digest = sha256();
         Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return HexFormat.of().formatHex(digest.digest());
