@@ -199,6 +199,8 @@ class UnusedClaimsTest {
                 "g -> mode().isEmpty()",
                 "g -> g.forAll(p -> isLax(g))",
                 "g -> Helper.isLax(this)",
+                "g -> java.util.stream.IntStream.of(1).allMatch(new java.util.function.IntPredicate() {"
+                        + " public boolean test(int i) { return mode.isEmpty(); } })",
                 "g -> isInherited()"
             })
     void only_the_fields_that_a_claim_reads_tell_it_from_another(String claim) throws IOException {

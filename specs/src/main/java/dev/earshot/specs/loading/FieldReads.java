@@ -34,6 +34,11 @@ final class FieldReads {
             if (!seen.add(next)) {
                 continue;
             }
+            if (next.owner().isAnonymousClass()) {
+                // it is made to be called through its interface
+                Stream.of(next.owner().getDeclaredMethods())
+                        .forEach(method -> open.add(new Methods(next.owner(), method.getName())));
+            }
             ConstantPool pool = UnusedSpecifications.poolOf(next.owner())
                     .orElseThrow(() -> new IOException("no class file of " + next.owner()));
             for (ConstantPool.Use use : pool.usesIn(next.name())) {
