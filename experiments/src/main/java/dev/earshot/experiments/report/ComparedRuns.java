@@ -57,7 +57,7 @@ public final class ComparedRuns {
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
         private long watched;
-        private final FinishedRunCounter finished = new FinishedRunCounter();
+        private FinishedRuns finished = FinishedRuns.NONE;
         private ResultOrigins origins = ResultOrigins.NONE;
         boolean onlyPooled;
         final PooledRuns instances = new PooledRuns();
@@ -69,11 +69,11 @@ public final class ComparedRuns {
         final Set<List<String>> settings = new LinkedHashSet<>();
 
         /** @param part the part of its instances that the run decided */
-        void add(Run run, double part, boolean isClosedLoop) {
+        void add(Run run, double part) {
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
-            finished.add(run.measured(), isClosedLoop);
+            finished = finished.with(run.measured());
             origins = origins.plus(run.measured().origins());
             medians.add(run.seed(), run.measured().get(Metric.LATENCY), 1);
             outcomes.add(run.seed() + " " + part + " " + run.measured().get(Metric.LATENCY) + " "
@@ -105,7 +105,7 @@ public final class ComparedRuns {
         this.finishesWithinWarmUp = runs.instances.anyFinishedWithinWarmUp();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
-        this.finished = runs.finished.count();
+        this.finished = runs.finished;
         this.lacksHistograms = runs.instances.lacksHistograms();
     }
 

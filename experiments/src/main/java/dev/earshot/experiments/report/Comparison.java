@@ -360,9 +360,10 @@ public record Comparison(
                 List<String> setting = new ArrayList<>(texts);
                 ignored.forEach(key -> setting.set(key.ordinal(), "any"));
                 ComparedRuns.Builder runs = found.computeIfAbsent(setting, key -> new ComparedRuns.Builder());
+                runs.add(run, part);
                 runs.settings.add(texts);
                 try {
-                    add(runs, run, part, texts);
+                    addInstances(runs, run, texts);
                 } catch (IllegalArgumentException e) {
                     throw broken(file, line);
                 }
@@ -382,9 +383,8 @@ public record Comparison(
         return samples;
     }
 
-    private static void add(ComparedRuns.Builder runs, Run run, double part, List<String> texts) {
+    private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
         StallCauses stalls = StallCauses.of(key -> texts.get(key.ordinal()));
-        runs.add(run, part, !stalls.openLoop());
         runs.stalls.add(List.of(stalls.causes(), stalls.timeout(), stalls.limit()));
         runs.instances.add(run, (long) instances(texts), stalls);
         boolean repeated =

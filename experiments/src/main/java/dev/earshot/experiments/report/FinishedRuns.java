@@ -1,16 +1,25 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.statistics.Proportion;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How many runs of a setting {@linkplain FinishedRunCounter finished}. The share of decided instances says too
+ * How many runs of a setting {@linkplain Measurements#isFinished finished}. The share of decided instances says too
  * little: a closed loop that hangs for good after 400 decisions has decided 400 of 401.
  */
 @NullMarked
 public record FinishedRuns(int finished, int runs) {
     /** A setting is ranked only if at least this percentage of its runs finished. */
     public static final int PERCENT = 99;
+
+    /** Of no runs. */
+    static final FinishedRuns NONE = new FinishedRuns(0, 0);
+
+    /** With a further run. */
+    FinishedRuns with(Measurements run) {
+        return new FinishedRuns(finished + (run.isFinished() ? 1 : 0), runs + 1);
+    }
 
     /** Whether the setting may be ranked. */
     public boolean suffice() {

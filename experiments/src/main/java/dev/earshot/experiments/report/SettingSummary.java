@@ -69,10 +69,11 @@ public record SettingSummary(
 
     /** How many of its runs finished. */
     public FinishedRuns finished() {
-        FinishedRunCounter finished = new FinishedRunCounter();
-        runs.forEach(
-                run -> finished.add(run.measured(), setting.parameters().load().rate() == 0));
-        return finished.count();
+        FinishedRuns finished = FinishedRuns.NONE;
+        for (Run run : runs) {
+            finished = finished.with(run.measured());
+        }
+        return finished;
     }
 
     /** Whether enough of its runs finished for it to be ranked. */

@@ -49,7 +49,7 @@ class ComparisonTest {
         }
         ComparedRuns.Builder compared = new ComparedRuns.Builder();
         for (int i = 0; i < runs.size(); i++) {
-            compared.add(runs.get(i), decided.get(i), true);
+            compared.add(runs.get(i), decided.get(i));
         }
         return compared.build();
     }
