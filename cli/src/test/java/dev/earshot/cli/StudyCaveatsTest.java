@@ -173,7 +173,17 @@ class StudyCaveatsTest {
                 .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
                 .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),30ms");
 
-        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=30ms; too few runs finish");
+        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: cannot tell which of delay=");
+        assertThat(study.with("limit=20min").run("--out", "long").out())
+                .contains("lowest mean latency: delay=30ms; worse");
+    }
+
+    @Test
+    void a_closed_loop_whose_runs_differ_only_by_chance_is_ranked_although_it_is_cut_off() {
+        Study study = lastVoting().with("loss=0.01", "timeout=400ms", "instances=1000", "limit=3s", "repetitions=30");
+
+        assertThat(study.with("delay=2ms,20ms").run("--out", "e").out())
+                .contains("limit is too short", "lowest mean latency: delay=2ms; worse: 20ms");
     }
 
     @Test
