@@ -201,6 +201,7 @@ class UnusedClaimsTest {
                 "g -> Helper.isLax(this)",
                 "g -> java.util.stream.IntStream.of(1).allMatch(new java.util.function.IntPredicate() {"
                         + " public boolean test(int i) { return mode.isEmpty(); } })",
+                "new StateClaim<Still>() { public boolean holds(Global<Still> g) { return isLax(g); } }",
                 "g -> isInherited()"
             })
     void only_the_fields_that_a_claim_reads_tell_it_from_another(String claim) throws IOException {
@@ -216,6 +217,31 @@ class UnusedClaimsTest {
 
         assertExit(0, sampled("static final Mode more = new Mode(\"fact\", 2, \"\");", stated, types));
         assertUnused(".more", sampled("static final Mode more = new Mode(\"fact\", 2, \"strict\");", stated, types));
+    }
+
+    private Ran besideCheck(String constant) throws IOException {
+        return sampled("static final Check more = " + constant + ";", "new Check(\"low\", 1).specify(spec);", """
+                class Check implements Specification<Still> {
+                    final String name;
+                    final int k;
+                    Check(String name, int k) { this.name = name; this.k = k; }
+                    boolean allows(int x) { if (x < 0) throw new IllegalStateException(name); return x <= k; }
+                    public void specify(Spec<Still> s) { s.property(name, g -> g.forAll(p -> allows(p.x))); }
+                }
+                """);
+    }
+
+    @Test
+    void a_claim_may_read_its_own_name() throws IOException {
+        assertExit(0, besideCheck("new Check(\"again\", 1)"));
+        assertUnused(".more", besideCheck("new Check(\"again\", 0)"));
+    }
+
+    @Test
+    void a_subclass_has_another_claim_only_if_it_overrides_what_the_claim_calls() throws IOException {
+        assertExit(0, besideCheck("new Check(\"again\", 1) {}"));
+        assertExit(0, besideCheck("new Check(\"again\", 1) { public String toString() { return name; } }"));
+        assertUnused(".more", besideCheck("new Check(\"again\", 1) { boolean allows(int x) { return x < k; } }"));
     }
 
     @Test

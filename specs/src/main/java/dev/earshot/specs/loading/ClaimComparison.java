@@ -4,6 +4,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.loading.CodeComparison.NamedCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -60,12 +61,14 @@ final class ClaimComparison {
         }
     }
 
-    private static Object codeOf(Claim<?> claim) {
-        return claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim();
+    private static NamedCode codeOf(Claim<?> claim) {
+        return new NamedCode(
+                claim.name(),
+                claim instanceof Claim.OfPair<?> pair ? pair.claim() : ((Claim.OfState<?>) claim).claim());
     }
 
     /** The start, the conditions of each round, and the goal. The caller may add claims on the way, so those do not count. */
-    private static List<Object> codeOf(GoodPhases<?> phases) {
+    private static NamedCode codeOf(GoodPhases<?> phases) {
         List<Object> code = new ArrayList<>();
         phases.start().ifPresent(start -> code.add(start.claim()));
         List<? extends GoodPhases.Link<?>> rounds = phases.links();
@@ -73,6 +76,6 @@ final class ClaimComparison {
             code.add(round.conditions().stream().map(Spec.Assumption::claim).toList());
         }
         code.add(rounds.get(rounds.size() - 1).claim());
-        return code;
+        return new NamedCode(phases.name(), code);
     }
 }

@@ -14,12 +14,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether two claims have the same code, and whether that code reads the same captured values. */
+/**
+ * Tells whether two claims are the same but for their names: they have the same code, and that code reads the same captured
+ * values. Where one has captured its name, the other may have its own.
+ */
 @NullMarked
 final class CodeComparison {
     /** The pairs that have been met, since captured objects may form a cycle. */
@@ -28,12 +30,21 @@ final class CodeComparison {
     /** An object, as a label that {@code equals} compares, and the objects that it holds. */
     private record Content(Object label, List<? extends @Nullable Object> parts) {}
 
-    private CodeComparison() {}
+    /** A claim's name, and the objects that hold its code. */
+    record NamedCode(String name, Object code) {}
+
+    private final String oneName;
+    private final String otherName;
+
+    private CodeComparison(String oneName, String otherName) {
+        this.oneName = oneName;
+        this.otherName = otherName;
+    }
 
     /** False if they cannot be compared. */
-    static boolean areSame(Object one, Object other) {
+    static boolean areSame(NamedCode one, NamedCode other) {
         try {
-            return new CodeComparison().same(one, other);
+            return new CodeComparison(one.name(), other.name()).same(one.code(), other.code());
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
             return false;
         }
@@ -43,6 +54,9 @@ final class CodeComparison {
     private boolean same(@Nullable Object one, @Nullable Object other) throws IOException {
         if (one == null || other == null || one == other) {
             return one == other;
+        }
+        if (oneName.equals(one) && otherName.equals(other)) {
+            return true;
         }
         List<Object> partners = met.computeIfAbsent(one, any -> new ArrayList<>());
         if (partners.stream().anyMatch(partner -> partner == other)) {
@@ -64,6 +78,9 @@ final class CodeComparison {
     }
 
     private static Content contentOf(Object value) throws IOException {
+        if (value instanceof Content content) {
+            return content;
+        }
         Optional<SerializedLambda> lambda = SerializedLambdas.of(value);
         if (lambda.isPresent()) {
             return contentOfLambda(lambda.get());
@@ -81,29 +98,38 @@ final class CodeComparison {
                     ? new Content(Collection.class, new ArrayList<>(elements))
                     : new Content(value, List.of());
         }
-        return new Content(type, Arrays.asList(ObjectReflection.of(type).parts(value)));
+        List<@Nullable Object> parts = new ArrayList<>();
+        for (Object part : ObjectReflection.of(type).parts(value)) {
+            parts.add(
+                    type.isAnonymousClass() && part instanceof Specification<?>
+                            ? reachedPart(part, ReachedMembers.of(type, part.getClass()))
+                            : part);
+        }
+        return new Content(type, parts);
     }
 
     private static Content contentOfLambda(SerializedLambda lambda) throws IOException {
         List<@Nullable Object> captured = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
             Object value = lambda.getCapturedArg(i);
-            captured.add(value instanceof Specification<?> ? readPart(value, lambda) : value);
+            captured.add(
+                    value instanceof Specification<?>
+                            ? reachedPart(value, ReachedMembers.of(lambda, value.getClass()))
+                            : value);
         }
         return new Content(
                 List.of(lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature()), captured);
     }
 
-    /** A claim captures its whole specification, also the fields that only name or select claims. */
-    private static List<Object> readPart(Object specification, SerializedLambda lambda) throws IOException {
-        Class<?> type = specification.getClass();
-        Set<String> read = FieldReads.of(lambda, type);
-        List<Field> fields = ObjectReflection.of(type).fields();
-        @Nullable Object[] values = ObjectReflection.of(type).parts(specification);
-        return List.of(
-                type,
+    /** A claim captures its whole specification, also the fields and methods that only name or select claims. */
+    private static Content reachedPart(Object specification, ReachedMembers reached) {
+        ObjectReflection reflection = ObjectReflection.of(specification.getClass());
+        List<Field> fields = reflection.fields();
+        @Nullable Object[] values = reflection.parts(specification);
+        return new Content(
+                reached.methods(),
                 IntStream.range(0, values.length)
-                        .filter(i -> read.contains(fields.get(i).getName()))
+                        .filter(i -> reached.fields().contains(fields.get(i).getName()))
                         .mapToObj(i -> values[i])
                         .toList());
     }
