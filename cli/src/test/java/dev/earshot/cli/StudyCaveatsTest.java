@@ -117,6 +117,20 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_search_confirms_no_leader_that_the_limit_has_cut_off() {
+        Study study = lastVoting().with("crash=p0", "instances=200", "repetitions=2");
+        String[] search = {"tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200"};
+
+        Ran cutOff = study.with("limit=8s").run(search);
+
+        assertThat(cutOff.out())
+                .contains("cannot tell: adaptive(2ms,150ms) leads, but its runs were still deciding", "confirmed=0")
+                .doesNotContain("winner");
+        StillSource.assertExit(2, cutOff);
+        assertThat(study.with("limit=20min").run(search).out()).contains("best:     adaptive(2ms,324ms)");
+    }
+
+    @Test
     void copies_of_one_replay_get_a_note() throws IOException {
         Files.writeString(folder.resolve("t.csv"), "5\n9\n7\n");
         Study study = lastVoting().with("instances=9", "repetitions=4");

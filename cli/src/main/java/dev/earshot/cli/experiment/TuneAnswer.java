@@ -175,6 +175,11 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
+        if (ofWinner(result).isCutOff()) {
+            lines.add("cannot tell: " + range.text(winner) + " leads, but its runs were still deciding when the limit"
+                    + " cut them off; raise limit, or give a duration");
+            return lines;
+        }
         if (!result.confirmed()) {
             CostRatio ratio = ratio(result, winner).orElseThrow();
             int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
