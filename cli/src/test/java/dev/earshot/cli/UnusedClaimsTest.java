@@ -202,6 +202,7 @@ class UnusedClaimsTest {
                 "g -> java.util.stream.IntStream.of(1).allMatch(new java.util.function.IntPredicate() {"
                         + " public boolean test(int i) { return mode.isEmpty(); } })",
                 "new StateClaim<Still>() { public boolean holds(Global<Still> g) { return isLax(g); } }",
+                "new Lax() {}",
                 "g -> isInherited()"
             })
     void only_the_fields_that_a_claim_reads_tell_it_from_another(String claim) throws IOException {
@@ -211,6 +212,7 @@ class UnusedClaimsTest {
                 class Helper { static boolean isLax(Moded it) { return it.mode().isEmpty(); } }
                 record Mode(String label, int id, String mode) implements Specification<Still>, Moded {
                     boolean isLax(Global<Still> g) { return mode.isEmpty(); }
+                    class Lax implements StateClaim<Still> { public boolean holds(Global<Still> g) { return isLax(g); } }
                     public void specify(Spec<Still> s) { List.of(1).forEach(k -> s.property(label + id + k, %s)); }
                 }
                 """.formatted(claim);

@@ -67,9 +67,12 @@ record ReachedMembers(Set<Methods> methods, Set<String> fields) {
         return new ReachedMembers(seen.stream().filter(Methods::exist).collect(Collectors.toSet()), fields);
     }
 
+    /** The methods that a class declares, or inherits from the author's types. */
     private static List<Methods> methodsOf(Class<?> type) {
-        return Stream.of(type.getDeclaredMethods())
-                .map(method -> new Methods(type, method.getName()))
+        return SpecificationLookup.hierarchy(type).stream()
+                .filter(owner -> !ObjectReflection.isOfJdk(owner))
+                .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
+                .map(method -> new Methods(method.getDeclaringClass(), method.getName()))
                 .toList();
     }
 
