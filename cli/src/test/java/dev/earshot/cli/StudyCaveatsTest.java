@@ -127,7 +127,19 @@ class StudyCaveatsTest {
                 .contains("cannot tell: adaptive(2ms,150ms) leads, but its runs were still deciding", "confirmed=0")
                 .doesNotContain("winner");
         StillSource.assertExit(2, cutOff);
-        assertThat(study.with("limit=20min").run(search).out()).contains("best:     adaptive(2ms,324ms)");
+        assertThat(study.with("limit=8s", "goal=gap").run(search).out()).contains("cut them off", "confirmed=0");
+        assertThat(study.with("limit=20min").run(search).out())
+                .contains("best:     adaptive(2ms,324ms)")
+                .doesNotContain("cut off");
+    }
+
+    @Test
+    void a_search_names_the_rivals_that_the_limit_has_cut_off() {
+        Study study = lastVoting().with("crash=p0", "warm-up=30", "instances=20", "limit=11s", "repetitions=2");
+
+        assertThat(study.run("tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200")
+                        .out())
+                .contains("note: the limit cut off the runs of adaptive(2ms,179ms) to adaptive(2ms,1000ms), so only");
     }
 
     @Test

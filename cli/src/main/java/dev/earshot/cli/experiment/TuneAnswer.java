@@ -175,9 +175,13 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
-        if (ofWinner(result).isCutOff()) {
+        List<Double> cutOff = result.points().entrySet().stream()
+                .filter(it -> it.getValue().isCutOff())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (cutOff.contains(winner)) {
             lines.add("cannot tell: " + range.text(winner) + " leads, but its runs were still deciding when the limit"
-                    + " cut them off; raise limit, or give a duration");
+                    + " cut them off; raise limit");
             return lines;
         }
         if (!result.confirmed()) {
@@ -208,6 +212,11 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
+        if (!cutOff.isEmpty()) {
+            lines.add("note: the limit cut off the runs of " + stretches(result, cutOff)
+                    + ", so only their start is judged;"
+                    + " raise limit if they may become faster, as a learning timeout does");
+        }
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
         }

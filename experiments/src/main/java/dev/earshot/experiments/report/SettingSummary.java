@@ -86,6 +86,11 @@ public record SettingSummary(
         return finishesWithinWarmUp || (latencies.isEmpty() && !lacksHistograms && finishes());
     }
 
+    /** Whether a run was still deciding when the limit ended it. */
+    public boolean isCutOff() {
+        return sum(Metric.CUT_OFF) > 0;
+    }
+
     /** What a table says of it, if it is not ranked. */
     public String whyLeftOut() {
         return "left out" + (finishes() ? "" : ": " + finished().text());

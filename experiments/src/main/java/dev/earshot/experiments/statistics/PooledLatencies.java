@@ -161,11 +161,6 @@ public final class PooledLatencies {
                 : stall == 0 ? 0 : -StrictMath.log(risk) * stall / all.sum();
     }
 
-    /** Whether a closed loop had no time for some of its instances. */
-    public boolean isCutOff() {
-        return runs.stream().anyMatch(run -> run.cutOff() > 0);
-    }
-
     /**
      * A statistic of these runs divided by that of others. Runs with the same seed are pairs. The intervals of two
      * quantiles are combined by the method of variance estimates recovery (MOVER). The interval also covers the ratio that

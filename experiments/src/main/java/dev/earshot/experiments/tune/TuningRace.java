@@ -59,11 +59,9 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** A slow start costs a rival all its time, so a lead means little unless the leader has reached the end of its load. */
+    /** Such a leader has shown only how its runs begin. */
     boolean isLeaderCutOff() {
-        return leader().flatMap(point -> at(point).sample(goal))
-                .filter(PooledLatencies::isCutOff)
-                .isPresent();
+        return leader().filter(point -> at(point).isCutOff()).isPresent();
     }
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
