@@ -2,10 +2,13 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,7 +128,7 @@ class StudyCaveatsTest {
 
         assertThat(cutOff.out())
                 .contains("cannot tell: adaptive(2ms,150ms) leads, but its runs were still deciding", "confirmed=0")
-                .doesNotContain("winner");
+                .doesNotContain("winner", "as good");
         StillSource.assertExit(2, cutOff);
         assertThat(study.with("limit=8s", "goal=gap").run(search).out()).contains("cut them off", "confirmed=0");
         assertThat(study.with("limit=20min").run(search).out())
@@ -140,6 +143,28 @@ class StudyCaveatsTest {
         assertThat(study.run("tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200")
                         .out())
                 .contains("note: the limit cut off the runs of adaptive(2ms,179ms) to adaptive(2ms,1000ms), so only");
+    }
+
+    @Test
+    void a_search_recommends_no_value_that_the_limit_has_cut_off() throws IOException {
+        Study study = lastVoting().with("crash=p0", "instances=100", "repetitions=2");
+        String[] search = {"tune", "--over", "timeout=100ms..120ms", "--within", "50%", "--runs", "200"};
+
+        assertThat(study.with("limit=1min").run(search).out()).contains("as good:  100ms to 120ms");
+        assertThat(study.with("limit=23800ms").run(search).out())
+                .contains("as good:  100ms to 108ms")
+                .containsPattern("(?m)^ +120ms .* cut off$");
+
+        JsonNode answer = new ObjectMapper()
+                .readTree(study.with("limit=23800ms")
+                        .run(Stream.concat(Stream.of(search), Stream.of("--format", "json"))
+                                .toArray(String[]::new))
+                        .out());
+        assertThat(answer.findValue("cut_off")).map(JsonNode::asText).contains("120ms");
+        assertThat(answer.findValue("as_good"))
+                .map(JsonNode::asText)
+                .contains("100ms")
+                .doesNotContain("120ms");
     }
 
     @Test

@@ -102,6 +102,21 @@ final class TuneAnswer {
                 .toList();
     }
 
+    /** The points to recommend. One that was cut off has shown only how its runs begin. */
+    private List<Double> asGood(Tuner.Result result) {
+        List<Double> cutOff = cutOff(result);
+        return judged(result, Verdict.AS_GOOD).stream()
+                .filter(point -> result.confirmed() && !cutOff.contains(point))
+                .toList();
+    }
+
+    private static List<Double> cutOff(Tuner.Result result) {
+        return result.points().entrySet().stream()
+                .filter(it -> it.getValue().isCutOff())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** The points as unbroken stretches of the scan. */
     private String stretches(Tuner.Result result, List<Double> points) {
         StringBuilder words = new StringBuilder();
@@ -133,12 +148,19 @@ final class TuneAnswer {
                                 .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
                                 .orElse(""),
                         ratio(result, point).map(CostRatio::text).orElse(""),
-                        result.confirmed() && result.winner().equals(Optional.of(point))
-                                ? "winner"
-                                : ratio(result, point)
-                                        .map(ratio -> ratio.verdict(within).words())
-                                        .orElse(it.whyLeftOut()))));
+                        standing(result, point, it))));
         return ExperimentAnswer.table(rows);
+    }
+
+    /** The last column of the table. */
+    private String standing(Tuner.Result result, double point, SettingSummary setting) {
+        if (result.confirmed() && result.winner().equals(Optional.of(point))) {
+            return "winner";
+        }
+        return ratio(result, point)
+                .map(ratio ->
+                        setting.isCutOff() ? "cut off" : ratio.verdict(within).words())
+                .orElse(setting.whyLeftOut());
     }
 
     private static Optional<CostRatio> ratio(Tuner.Result result, double point) {
@@ -175,10 +197,7 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
-        List<Double> cutOff = result.points().entrySet().stream()
-                .filter(it -> it.getValue().isCutOff())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Double> cutOff = cutOff(result);
         if (cutOff.contains(winner)) {
             lines.add("cannot tell: " + range.text(winner) + " leads, but its runs were still deciding when the limit"
                     + " cut them off; raise limit");
@@ -199,7 +218,7 @@ final class TuneAnswer {
                             : ratio.remedy(within)));
             return lines;
         }
-        List<Double> good = judged(result, Verdict.AS_GOOD);
+        List<Double> good = asGood(result);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
                 + " of every value tried");
@@ -229,12 +248,8 @@ final class TuneAnswer {
         data.put("runs", result.runs());
         result.winner().ifPresent(winner -> data.put("winner", range.text(winner)));
         data.put("confirmed", result.confirmed());
-        data.put(
-                "as_good",
-                judged(result, Verdict.AS_GOOD).stream()
-                        .filter(point -> result.confirmed())
-                        .map(range::text)
-                        .toList());
+        data.put("as_good", asGood(result).stream().map(range::text).toList());
+        data.put("cut_off", cutOff(result).stream().map(range::text).toList());
         data.put("seed", result.summary().experiment().seed());
         data.put(
                 "values",
