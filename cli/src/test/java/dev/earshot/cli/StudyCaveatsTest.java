@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -137,12 +138,39 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_search_names_the_rivals_that_the_limit_has_cut_off() {
-        Study study = lastVoting().with("crash=p0", "warm-up=30", "instances=20", "limit=11s", "repetitions=2");
+    void a_search_confirms_no_leader_against_a_rival_whose_missing_instances_could_move_the_median() {
+        Study study = lastVoting().with("crash=p0", "instances=50", "goal=p50", "repetitions=2");
+        String[] search = {"tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200"};
 
-        assertThat(study.run("tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200")
-                        .out())
-                .contains("note: the limit cut off the runs of adaptive(2ms,179ms) to adaptive(2ms,1000ms), so only");
+        Ran cutOff = study.with("limit=10s").run(search);
+
+        assertThat(cutOff.out())
+                .contains("leads, but the limit cut off the runs of", "could yet be faster; raise limit", "confirmed=0")
+                .containsPattern("adaptive.2ms,1000ms. .* cannot tell .cut off.");
+        StillSource.assertExit(2, cutOff);
+        assertThat(study.with("limit=20min").run(search).out()).contains("best:     adaptive(2ms,324ms)");
+    }
+
+    @Test
+    void a_search_names_a_rival_that_was_cut_off_in_its_warm_up() {
+        Study study = lastVoting().with("timeout=500ms", "compute=4ms", "instances=50", "warm-up=200", "repetitions=2");
+        String[] search = {"tune", "--over", "load=window(1..4)", "--runs", "200"};
+
+        assertThat(study.with("limit=7s").run(search).out())
+                .contains("runs of window(1) before they could be ranked, so they may be faster; raise limit");
+        assertThat(study.with("limit=20min").run(search).out()).contains("best:     window(1)");
+    }
+
+    @Test
+    void a_search_rules_out_a_rival_that_is_slower_whatever_its_missing_instances_take() {
+        Study study = lastVoting().with("crash=p0", "instances=100", "limit=10s", "repetitions=2");
+
+        for (String goal : List.of("mean", "p90", "gap")) {
+            Ran search = study.run("tune", "--over", "timeout=20ms..200ms", "--goal", goal, "--runs", "200");
+
+            assertThat(search.out()).contains("best:     20ms").containsPattern("200ms .* worse .cut off.");
+            StillSource.assertExit(0, search);
+        }
     }
 
     @Test
@@ -153,7 +181,7 @@ class StudyCaveatsTest {
         assertThat(study.with("limit=1min").run(search).out()).contains("as good:  100ms to 120ms");
         assertThat(study.with("limit=23800ms").run(search).out())
                 .contains("as good:  100ms to 108ms")
-                .containsPattern("(?m)^ +120ms .* cut off$");
+                .containsPattern("(?m)^ +120ms .* cannot tell .cut off.$");
 
         JsonNode answer = new ObjectMapper()
                 .readTree(study.with("limit=23800ms")
@@ -165,6 +193,7 @@ class StudyCaveatsTest {
                 .map(JsonNode::asText)
                 .contains("100ms")
                 .doesNotContain("120ms");
+        assertThat(answer.findValuesAsText("verdict")).startsWith("as good").endsWith("cannot tell");
     }
 
     @Test

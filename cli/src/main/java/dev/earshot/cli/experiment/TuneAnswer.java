@@ -20,6 +20,7 @@ import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.tune.CutOffValues;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.specs.account.OverallOutcome;
@@ -96,18 +97,22 @@ final class TuneAnswer {
     }
 
     private List<Double> judged(Tuner.Result result, Verdict verdict) {
-        return result.ratios().entrySet().stream()
-                .filter(it -> it.getValue().verdict(within) == verdict)
-                .map(Map.Entry::getKey)
+        return result.ratios().keySet().stream()
+                .filter(point -> verdictOn(result, point) == verdict)
                 .toList();
     }
 
-    /** The points to recommend. One that was cut off has shown only how its runs begin. */
-    private List<Double> asGood(Tuner.Result result) {
-        List<Double> cutOff = cutOff(result);
-        return judged(result, Verdict.AS_GOOD).stream()
-                .filter(point -> result.confirmed() && !cutOff.contains(point))
-                .toList();
+    /** Of a point that has a ratio. One that was cut off has shown only how its runs begin, so it is never as good. */
+    private Verdict verdictOn(Tuner.Result result, double point) {
+        Verdict measured = ratio(result, point).orElseThrow().verdict(within);
+        if (!cutOff(result).contains(point)) {
+            return measured;
+        }
+        return measured == Verdict.WORSE && !unsettled(result).contains(point) ? Verdict.WORSE : Verdict.CANNOT_TELL;
+    }
+
+    private List<Double> unsettled(Tuner.Result result) {
+        return CutOffValues.unsettled(result.points(), result.winner().orElseThrow(), goal, within);
     }
 
     private static List<Double> cutOff(Tuner.Result result) {
@@ -157,10 +162,9 @@ final class TuneAnswer {
         if (result.confirmed() && result.winner().equals(Optional.of(point))) {
             return "winner";
         }
-        return ratio(result, point)
-                .map(ratio ->
-                        setting.isCutOff() ? "cut off" : ratio.verdict(within).words())
-                .orElse(setting.whyLeftOut());
+        return ratio(result, point).isEmpty()
+                ? setting.whyLeftOut()
+                : verdictOn(result, point).words() + (setting.isCutOff() ? " (cut off)" : "");
     }
 
     private static Optional<CostRatio> ratio(Tuner.Result result, double point) {
@@ -197,10 +201,12 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
-        List<Double> cutOff = cutOff(result);
-        if (cutOff.contains(winner)) {
-            lines.add("cannot tell: " + range.text(winner) + " leads, but its runs were still deciding when the limit"
-                    + " cut them off; raise limit");
+        List<Double> unsettled = unsettled(result);
+        if (!unsettled.isEmpty()) {
+            String why = unsettled.contains(winner)
+                    ? "its runs were still deciding when the limit cut them off"
+                    : "the limit cut off the runs of " + stretches(result, unsettled) + ", which could yet be faster";
+            lines.add("cannot tell: " + range.text(winner) + " leads, but " + why + "; raise limit");
             return lines;
         }
         if (!result.confirmed()) {
@@ -218,12 +224,14 @@ final class TuneAnswer {
                             : ratio.remedy(within)));
             return lines;
         }
-        List<Double> good = asGood(result);
+        List<Double> good = judged(result, Verdict.AS_GOOD);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
                 + " of every value tried");
         lines.add("as good:  " + stretches(result, good));
-        List<Double> open = judged(result, Verdict.CANNOT_TELL);
+        List<Double> open = new ArrayList<>(judged(result, Verdict.CANNOT_TELL));
+        // more runs would not settle these
+        open.removeAll(cutOff(result));
         open.stream()
                 .flatMap(point -> ratio(result, point).stream())
                 .sorted(Comparator.comparingLong(it -> it.runsNeeded(within).orElse(Long.MAX_VALUE)))
@@ -231,10 +239,11 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
-        if (!cutOff.isEmpty()) {
-            lines.add("note: the limit cut off the runs of " + stretches(result, cutOff)
-                    + ", so only their start is judged;"
-                    + " raise limit if they may become faster, as a learning timeout does");
+        List<Double> unranked = new ArrayList<>(cutOff(result));
+        unranked.removeAll(result.ratios().keySet());
+        if (!unranked.isEmpty()) {
+            lines.add("note: the limit cut off the runs of " + stretches(result, unranked)
+                    + " before they could be ranked, so they may be faster; raise limit");
         }
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
@@ -248,18 +257,23 @@ final class TuneAnswer {
         data.put("runs", result.runs());
         result.winner().ifPresent(winner -> data.put("winner", range.text(winner)));
         data.put("confirmed", result.confirmed());
-        data.put("as_good", asGood(result).stream().map(range::text).toList());
+        data.put(
+                "as_good",
+                judged(result, Verdict.AS_GOOD).stream()
+                        .filter(point -> result.confirmed())
+                        .map(range::text)
+                        .toList());
         data.put("cut_off", cutOff(result).stream().map(range::text).toList());
         data.put("seed", result.summary().experiment().seed());
         data.put(
                 "values",
                 result.points().entrySet().stream()
-                        .map(it -> data(it.getValue(), ratio(result, it.getKey())))
+                        .map(it -> data(result, it.getKey(), it.getValue()))
                         .toList());
         return data;
     }
 
-    private Map<String, Object> data(SettingSummary setting, Optional<CostRatio> ratio) {
+    private Map<String, Object> data(Tuner.Result result, double point, SettingSummary setting) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("value", setting.setting().texts().getOrDefault(key, ""));
         data.put("runs", setting.runs().size());
@@ -267,7 +281,11 @@ final class TuneAnswer {
         setting.sample(goal)
                 .ifPresent(pool -> data.put(goal.isGap() ? "longest_gap_ns" : "latency_ns", Summary.data(pool, goal)));
         Optional.ofNullable(ToldResults.data(setting.origins())).ifPresent(origins -> data.put("origins", origins));
-        ratio.ifPresent(it -> data.put("ratio", CompareCommand.data(it, within)));
+        ratio(result, point).ifPresent(ratio -> {
+            Map<String, Object> toBest = CompareCommand.data(ratio, within);
+            toBest.put("verdict", verdictOn(result, point).words());
+            data.put("ratio", toBest);
+        });
         return data;
     }
 

@@ -58,8 +58,8 @@ public final class Tuner {
      * @param points the runs at each point
      * @param winner the leader; empty if a claim was false, a point ended within its warm-up, or no point finished enough runs
      * @param ratios of each point that decides to the best
-     * @param confirmed whether the winner had time for all its instances and is as good as every point, and no gap is left
-     *     that could hide a better one
+     * @param confirmed whether the winner is as good as every point, no gap is left that could hide a better one, and the
+     *     limit has left no value {@linkplain CutOffValues#unsettled unsettled}
      */
     public record Result(
             Summary summary,
@@ -164,7 +164,7 @@ public final class Tuner {
                         .filter(point -> Double.isFinite(race.score(point)))
                         .forEach(point ->
                                 ratios.put(point, ComparisonWithBest.ratio(point, leader, rivals, race::over))));
-        boolean confirmed = complete && isSettled(race, rivals, false) && !race.isLeaderCutOff();
+        boolean confirmed = complete && isSettled(race, rivals, false) && !race.needsLongerLimit();
         return new Result(summary, race.points, race.leader(), ratios, confirmed);
     }
 

@@ -59,9 +59,11 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** Such a leader has shown only how its runs begin. */
-    boolean isLeaderCutOff() {
-        return leader().filter(point -> at(point).isCutOff()).isPresent();
+    /** Whether a longer limit could give another winner. */
+    boolean needsLongerLimit() {
+        return leader().filter(leader ->
+                        !CutOffValues.unsettled(points, leader, goal, within).isEmpty())
+                .isPresent();
     }
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
