@@ -138,7 +138,7 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_search_confirms_no_leader_against_a_rival_whose_missing_instances_could_move_the_median() {
+    void a_search_confirms_no_leader_against_a_learning_timeout_that_was_cut_off() {
         Study study = lastVoting().with("crash=p0", "instances=50", "goal=p50", "repetitions=2");
         String[] search = {"tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200"};
 
@@ -157,8 +157,28 @@ class StudyCaveatsTest {
         String[] search = {"tune", "--over", "load=window(1..4)", "--runs", "200"};
 
         assertThat(study.with("limit=7s").run(search).out())
-                .contains("runs of window(1) before they could be ranked, so they may be faster; raise limit");
+                .contains("runs of window(1) too early to rule out that they are faster; raise limit");
         assertThat(study.with("limit=20min").run(search).out()).contains("best:     window(1)");
+    }
+
+    @Test
+    void a_search_takes_a_fixed_timeout_to_go_on_as_it_began() {
+        Ran search = lastVoting()
+                .with("crash=p0", "instances=50", "limit=5s", "goal=p50", "repetitions=2")
+                .run("tune", "--over", "timeout=20ms..200ms", "--runs", "200");
+
+        assertThat(search.out()).contains("best:     20ms", "to 200ms too early to rule out that they are faster");
+        StillSource.assertExit(0, search);
+    }
+
+    @Test
+    void a_search_confirms_no_leader_against_an_unranked_rival_that_began_faster() {
+        Ran search = lastVoting()
+                .with("loss=0.01", "bandwidth=50/s", "instances=100", "timeout=2500ms", "limit=12s", "repetitions=2")
+                .run("tune", "--over", "load=window(1..4)", "--goal", "p50", "--runs", "200");
+
+        assertThat(search.out()).contains("window(2) leads, but the limit cut off the runs of window(1), which");
+        StillSource.assertExit(2, search);
     }
 
     @Test
@@ -168,7 +188,10 @@ class StudyCaveatsTest {
         for (String goal : List.of("mean", "p90", "gap")) {
             Ran search = study.run("tune", "--over", "timeout=20ms..200ms", "--goal", goal, "--runs", "200");
 
-            assertThat(search.out()).contains("best:     20ms").containsPattern("200ms .* worse .cut off.");
+            assertThat(search.out())
+                    .contains("best:     20ms")
+                    .containsPattern("200ms .* worse .cut off.")
+                    .doesNotContain("raise limit");
             StillSource.assertExit(0, search);
         }
     }

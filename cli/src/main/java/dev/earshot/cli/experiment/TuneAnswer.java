@@ -108,11 +108,13 @@ final class TuneAnswer {
         if (!cutOff(result).contains(point)) {
             return measured;
         }
-        return measured == Verdict.WORSE && !unsettled(result).contains(point) ? Verdict.WORSE : Verdict.CANNOT_TELL;
+        return measured == Verdict.WORSE && !againstLeader(result).notRuledOut().contains(point)
+                ? Verdict.WORSE
+                : Verdict.CANNOT_TELL;
     }
 
-    private List<Double> unsettled(Tuner.Result result) {
-        return CutOffValues.unsettled(result.points(), result.winner().orElseThrow(), goal, within);
+    private CutOffValues againstLeader(Tuner.Result result) {
+        return new CutOffValues(result.points(), result.winner().orElseThrow(), goal, within);
     }
 
     private static List<Double> cutOff(Tuner.Result result) {
@@ -201,7 +203,7 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
-        List<Double> unsettled = unsettled(result);
+        List<Double> unsettled = againstLeader(result).unsettled();
         if (!unsettled.isEmpty()) {
             String why = unsettled.contains(winner)
                     ? "its runs were still deciding when the limit cut them off"
@@ -239,11 +241,10 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
-        List<Double> unranked = new ArrayList<>(cutOff(result));
-        unranked.removeAll(result.ratios().keySet());
-        if (!unranked.isEmpty()) {
-            lines.add("note: the limit cut off the runs of " + stretches(result, unranked)
-                    + " before they could be ranked, so they may be faster; raise limit");
+        List<Double> notRuledOut = againstLeader(result).notRuledOut();
+        if (!notRuledOut.isEmpty()) {
+            lines.add("note: the limit cut off the runs of " + stretches(result, notRuledOut)
+                    + " too early to rule out that they are faster; raise limit");
         }
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");

@@ -19,9 +19,13 @@ public final class ColdStart {
 
     private ColdStart() {}
 
+    /** Whether this value of the key {@code timeout} has one of Earshot's learning policies. */
+    public static boolean learns(String timeout) {
+        return LEARNING.matcher(timeout).find();
+    }
+
     /** Whether the setting with these values measures the start of a learning timeout. */
     static boolean isMeasured(Function<Key, String> values) {
-        return LEARNING.matcher(values.apply(Key.TIMEOUT)).find()
-                && values.apply(Key.WARM_UP).equals(Key.WARM_UP.byDefault());
+        return learns(values.apply(Key.TIMEOUT)) && values.apply(Key.WARM_UP).equals(Key.WARM_UP.byDefault());
     }
 }

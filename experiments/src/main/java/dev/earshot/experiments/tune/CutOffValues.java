@@ -1,45 +1,71 @@
 package dev.earshot.experiments.tune;
 
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.report.ColdStart;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 
-/**
- * Judges the values of a search whose runs the limit has cut off. Nothing is known of the instances that such a run had no
- * time for, so a value is ruled out only if it could not win even if they all took no time.
- */
+/** Judges the values of a search whose runs the limit has cut off, against its leader. */
 public final class CutOffValues {
-    private CutOffValues() {}
+    private final NavigableMap<Double, SettingSummary> points;
+    private final double leader;
+    private final LatencyStatistic goal;
+    private final double toBeat;
 
-    /**
-     * The ranked values that were cut off, and that a longer limit could place elsewhere: the leader, and those that
-     * could be faster than it by more than the fraction {@code within}.
-     */
-    public static List<Double> unsettled(
+    /** A value beats the leader if it is faster by more than the fraction {@code within}. */
+    public CutOffValues(
             NavigableMap<Double, SettingSummary> points, double leader, LatencyStatistic goal, double within) {
-        double toBeat = ComparisonWithBest.score(Objects.requireNonNull(points.get(leader)), goal) / (1 + within);
-        return points.entrySet().stream()
-                .filter(it ->
-                        it.getValue().isCutOff() && Double.isFinite(ComparisonWithBest.score(it.getValue(), goal)))
-                .filter(it -> it.getKey().equals(leader) || bestCase(it.getValue(), goal) < toBeat)
-                .map(Map.Entry::getKey)
+        this.points = points;
+        this.leader = leader;
+        this.goal = goal;
+        this.toBeat = ComparisonWithBest.score(at(leader), goal) / (1 + within);
+    }
+
+    /** The leader if it was cut off, and the values that would beat it if their missing instances took no time. */
+    public List<Double> notRuledOut() {
+        return points.keySet().stream()
+                .filter(point -> at(point).isCutOff())
+                .filter(point -> point == leader || bestCase(at(point)) < toBeat)
                 .toList();
     }
 
-    private static double bestCase(SettingSummary setting, LatencyStatistic goal) {
-        // further instances cannot shorten the longest gap
-        double missing = goal.isGap() ? 0 : setting.sum(Metric.CUT_OFF);
-        return withZeros(setting.sample(goal).orElseThrow().all(), missing, goal);
+    /**
+     * Those of them that keep the leader from being confirmed. A value is taken to go on as it began, unless its timeout
+     * learns, which makes its first instances the slowest.
+     */
+    public List<Double> unsettled() {
+        return notRuledOut().stream()
+                .filter(point -> point == leader || learns(at(point)) || beganFaster(at(point)))
+                .toList();
     }
 
-    /** The statistic of the measured latencies and so many zeros. */
-    private static double withZeros(LatencyHistogram measured, double zeros, LatencyStatistic goal) {
+    private SettingSummary at(double point) {
+        return Objects.requireNonNull(points.get(point));
+    }
+
+    private static boolean learns(SettingSummary setting) {
+        return ColdStart.learns(setting.setting().texts().getOrDefault(Key.TIMEOUT, ""));
+    }
+
+    /** Such a value does not lead if too few of its runs finished for it to be ranked. */
+    private boolean beganFaster(SettingSummary setting) {
+        return setting.sample(goal).filter(pool -> pool.estimate(goal) < toBeat).isPresent();
+    }
+
+    private double bestCase(SettingSummary setting) {
+        // further instances cannot shorten the longest gap
+        double missing = goal.isGap() ? 0 : setting.sum(Metric.CUT_OFF);
+        return setting.sample(goal).map(pool -> withZeros(pool.all(), missing)).orElse(0.0);
+    }
+
+    /** The goal's statistic of the measured latencies and so many zeros. */
+    private double withZeros(LatencyHistogram measured, double zeros) {
         double count = (double) measured.count();
         if (goal.isMean()) {
             return measured.sum() / (count + zeros);

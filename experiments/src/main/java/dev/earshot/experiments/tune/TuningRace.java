@@ -59,10 +59,10 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** Whether a longer limit could give another winner. */
+    /** Whether the limit keeps the leader from being confirmed. */
     boolean needsLongerLimit() {
-        return leader().filter(leader ->
-                        !CutOffValues.unsettled(points, leader, goal, within).isEmpty())
+        return leader().map(leader -> new CutOffValues(points, leader, goal, within))
+                .filter(cutOff -> !cutOff.unsettled().isEmpty())
                 .isPresent();
     }
 
