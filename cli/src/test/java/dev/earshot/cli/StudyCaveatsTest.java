@@ -152,6 +152,17 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void nor_against_one_that_was_cut_off_while_it_learned_in_its_warm_up() {
+        Ran search = lastVoting()
+                .with("crash=p0", "warm-up=30", "instances=20", "limit=11s", "repetitions=2")
+                .run("tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200");
+
+        assertThat(search.out())
+                .contains("adaptive(2ms,150ms) leads, but the limit cut off", "adaptive(2ms,1000ms), which could yet");
+        StillSource.assertExit(2, search);
+    }
+
+    @Test
     void a_search_names_a_rival_that_was_cut_off_in_its_warm_up() {
         Study study = lastVoting().with("timeout=500ms", "compute=4ms", "instances=50", "warm-up=200", "repetitions=2");
         String[] search = {"tune", "--over", "load=window(1..4)", "--runs", "200"};
@@ -257,6 +268,16 @@ class StudyCaveatsTest {
         assertThat(study.run("tune", "--over", "timeout=10ms..2s", "--within", "20%")
                         .out())
                 .containsPattern("best: +10ms");
+    }
+
+    @Test
+    void nor_does_it_end_a_search_for_the_shortest_gap() {
+        Ran search = lastVoting()
+                .with("crash=p0", "warm-up=20", "instances=30", "rules=plain", "repetitions=2")
+                .run("tune", "--over", "timeout=10ms..2s", "--within", "20%", "--goal", "gap", "--runs", "200");
+
+        assertThat(search.out()).contains("best:     10ms", "2000ms too early to rule out that they are faster");
+        StillSource.assertExit(0, search);
     }
 
     @Test

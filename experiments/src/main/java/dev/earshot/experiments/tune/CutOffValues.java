@@ -53,9 +53,14 @@ public final class CutOffValues {
         return ColdStart.learns(setting.setting().texts().getOrDefault(Key.TIMEOUT, ""));
     }
 
-    /** Such a value does not lead if too few of its runs finished for it to be ranked. */
+    /**
+     * Such a value does not lead if too few of its runs finished for it to be ranked. A sample of lower bounds alone, such
+     * as the gaps of runs that never left their warm-up, does not show how a value began.
+     */
     private boolean beganFaster(SettingSummary setting) {
-        return setting.sample(goal).filter(pool -> pool.estimate(goal) < toBeat).isPresent();
+        return setting.sample(goal)
+                .filter(pool -> pool.all().decided() > 0 && pool.estimate(goal) < toBeat)
+                .isPresent();
     }
 
     private double bestCase(SettingSummary setting) {
