@@ -102,15 +102,10 @@ final class TuneAnswer {
                 .toList();
     }
 
-    /** Of a point that has a ratio. One that was cut off has shown only how its runs begin, so it is never as good. */
+    /** Of a point that has a ratio. */
     private Verdict verdictOn(Tuner.Result result, double point) {
         Verdict measured = ratio(result, point).orElseThrow().verdict(within);
-        if (!cutOff(result).contains(point)) {
-            return measured;
-        }
-        return measured == Verdict.WORSE && !againstLeader(result).notRuledOut().contains(point)
-                ? Verdict.WORSE
-                : Verdict.CANNOT_TELL;
+        return againstLeader(result).verdict(point, measured);
     }
 
     private CutOffValues againstLeader(Tuner.Result result) {

@@ -5,6 +5,7 @@ import dev.earshot.experiments.report.ColdStart;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.List;
@@ -30,8 +31,7 @@ public final class CutOffValues {
     /** The leader if it was cut off, and the values that would beat it if their missing instances took no time. */
     public List<Double> notRuledOut() {
         return points.keySet().stream()
-                .filter(point -> at(point).isCutOff())
-                .filter(point -> point == leader || bestCase(at(point)) < toBeat)
+                .filter(point -> at(point).isCutOff() && !isRuledOut(point))
                 .toList();
     }
 
@@ -43,6 +43,21 @@ public final class CutOffValues {
         return notRuledOut().stream()
                 .filter(point -> point == leader || learns(at(point)) || beganFaster(at(point)))
                 .toList();
+    }
+
+    /**
+     * The verdict on a value, given that on what was measured of it. One that was cut off has shown only how its runs
+     * begin, so it is never as good.
+     */
+    public Verdict verdict(double point, Verdict measured) {
+        if (!at(point).isCutOff()) {
+            return measured;
+        }
+        return measured == Verdict.WORSE && isRuledOut(point) ? Verdict.WORSE : Verdict.CANNOT_TELL;
+    }
+
+    private boolean isRuledOut(double point) {
+        return point != leader && bestCase(at(point)) >= toBeat;
     }
 
     private SettingSummary at(double point) {
