@@ -178,7 +178,9 @@ class StudyCaveatsTest {
                 .with("crash=p0", "instances=50", "limit=5s", "goal=p50", "repetitions=2")
                 .run("tune", "--over", "timeout=20ms..200ms", "--runs", "200");
 
-        assertThat(search.out()).contains("best:     20ms", "to 200ms too early to rule out that they are faster");
+        assertThat(search.out())
+                .contains("best:     20ms", "to 200ms too early to rule out that they are faster")
+                .containsPattern("of every value tried except \\S+ to 200ms");
         StillSource.assertExit(0, search);
     }
 
@@ -228,6 +230,21 @@ class StudyCaveatsTest {
                 .contains("100ms")
                 .doesNotContain("120ms");
         assertThat(answer.findValuesAsText("verdict")).startsWith("as good").endsWith("cannot tell");
+    }
+
+    @Test
+    void a_search_asks_for_no_further_runs_of_a_value_that_the_limit_has_cut_off() throws IOException {
+        Study study = lastVoting().with("crash=p0", "delay=uniform(1ms, 20ms)", "instances=100", "repetitions=2");
+        String[] search = {"tune", "--over", "timeout=100ms..120ms", "--runs", "200", "--format", "json"};
+
+        JsonNode whole =
+                new ObjectMapper().readTree(study.with("limit=1min").run(search).out());
+        JsonNode cutOff =
+                new ObjectMapper().readTree(study.with("limit=10s").run(search).out());
+
+        assertThat(whole.findValues("runs_needed")).isNotEmpty();
+        assertThat(cutOff.findValuesAsText("verdict")).containsOnly("cannot tell");
+        assertThat(cutOff.findValues("runs_needed")).isEmpty();
     }
 
     @Test

@@ -222,9 +222,10 @@ final class TuneAnswer {
             return lines;
         }
         List<Double> good = judged(result, Verdict.AS_GOOD);
+        List<Double> notRuledOut = againstLeader(result).notRuledOut();
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
-                + " of every value tried");
+                + " of every value tried" + (notRuledOut.isEmpty() ? "" : " except " + stretches(result, notRuledOut)));
         lines.add("as good:  " + stretches(result, good));
         List<Double> open = new ArrayList<>(judged(result, Verdict.CANNOT_TELL));
         // more runs would not settle these
@@ -236,7 +237,6 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
-        List<Double> notRuledOut = againstLeader(result).notRuledOut();
         if (!notRuledOut.isEmpty()) {
             lines.add("note: the limit cut off the runs of " + stretches(result, notRuledOut)
                     + " too early to rule out that they are faster; raise limit");
@@ -280,6 +280,10 @@ final class TuneAnswer {
         ratio(result, point).ifPresent(ratio -> {
             Map<String, Object> toBest = CompareCommand.data(ratio, within);
             toBest.put("verdict", verdictOn(result, point).words());
+            if (setting.isCutOff()) {
+                // only a longer limit can tell
+                toBest.remove("runs_needed");
+            }
             data.put("ratio", toBest);
         });
         return data;
