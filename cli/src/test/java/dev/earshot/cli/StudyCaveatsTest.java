@@ -210,6 +210,16 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_search_calls_no_value_worse_that_its_missing_instances_could_make_as_good() {
+        Study study = lastVoting().with("n=3", "partition=p0 | p1 | p2@0ms..2s", "instances=30", "repetitions=2");
+        String[] search = {"tune", "--over", "timeout=15ms..300ms", "--within", "70%", "--runs", "200"};
+
+        assertThat(study.with("limit=20min").run(search).out()).containsPattern("(?m)^ +300ms .* as good$");
+        assertThat(study.with("limit=2700ms").run(search).out())
+                .containsPattern("(?m)^ +300ms .* cannot tell .cut off.$");
+    }
+
+    @Test
     void a_search_recommends_no_value_that_the_limit_has_cut_off() throws IOException {
         Study study = lastVoting().with("crash=p0", "instances=100", "repetitions=2");
         String[] search = {"tune", "--over", "timeout=100ms..120ms", "--within", "50%", "--runs", "200"};

@@ -18,6 +18,7 @@ public final class CutOffValues {
     private final double leader;
     private final LatencyStatistic goal;
     private final double toBeat;
+    private final double slowestAsGood;
 
     /** A value beats the leader if it is faster by more than the fraction {@code within}. */
     public CutOffValues(
@@ -25,13 +26,16 @@ public final class CutOffValues {
         this.points = points;
         this.leader = leader;
         this.goal = goal;
-        this.toBeat = ComparisonWithBest.score(at(leader), goal) / (1 + within);
+        double score = ComparisonWithBest.score(at(leader), goal);
+        this.toBeat = score / (1 + within);
+        this.slowestAsGood = score * (1 + within);
     }
 
     /** The leader if it was cut off, and the values that would beat it if their missing instances took no time. */
     public List<Double> notRuledOut() {
         return points.keySet().stream()
-                .filter(point -> at(point).isCutOff() && !isRuledOut(point))
+                .filter(point -> at(point).isCutOff())
+                .filter(point -> point == leader || bestCase(at(point)) < toBeat)
                 .toList();
     }
 
@@ -47,17 +51,13 @@ public final class CutOffValues {
 
     /**
      * The verdict on a value, given that on what was measured of it. One that was cut off has shown only how its runs
-     * begin, so it is never as good.
+     * begin, so it is never as good. It is worse only if it would be so even if its missing instances took no time.
      */
     public Verdict verdict(double point, Verdict measured) {
         if (!at(point).isCutOff()) {
             return measured;
         }
-        return measured == Verdict.WORSE && isRuledOut(point) ? Verdict.WORSE : Verdict.CANNOT_TELL;
-    }
-
-    private boolean isRuledOut(double point) {
-        return point != leader && bestCase(at(point)) >= toBeat;
+        return measured == Verdict.WORSE && bestCase(at(point)) > slowestAsGood ? Verdict.WORSE : Verdict.CANNOT_TELL;
     }
 
     private SettingSummary at(double point) {
