@@ -173,6 +173,23 @@ class StudyCaveatsTest {
     }
 
     @Test
+    void a_confirmation_excepts_the_values_that_were_left_out() throws IOException {
+        Study study = lastVoting()
+                .with("n=3", "delay=50ms", "partition=p0 | p1 | p2@0ms..20s", "warm-up=1", "instances=10")
+                .with("repetitions=2", "goal=gap", "limit=26s");
+        String over = "timeout=backoff(80ms..130ms, factor 2, cap 60s)";
+
+        Ran text = study.run("tune", "--over", over, "--within", "50%", "--runs", "1000");
+        Ran json = study.run("tune", "--over", over, "--within", "50%", "--runs", "1000", "--format", "json");
+
+        assertThat(text.out()).containsPattern("of every value tried except .* to backoff.130ms");
+        assertThat(new ObjectMapper().readTree(json.out()).findValue("except"))
+                .map(JsonNode::asText)
+                .contains("backoff(130ms, factor 2, cap 60s)")
+                .doesNotContain("backoff(80ms, factor 2, cap 60s)");
+    }
+
+    @Test
     void a_search_takes_a_fixed_timeout_to_go_on_as_it_began() {
         Ran search = lastVoting()
                 .with("crash=p0", "instances=50", "limit=5s", "goal=p50", "repetitions=2")

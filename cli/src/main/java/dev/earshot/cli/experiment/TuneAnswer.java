@@ -112,6 +112,17 @@ final class TuneAnswer {
         return new CutOffValues(result.points(), result.winner().orElseThrow(), goal, within);
     }
 
+    /** The values of which a confirmation says nothing: those left out of the ranking, and those not ruled out. */
+    private List<Double> exceptions(Tuner.Result result) {
+        if (!result.confirmed()) {
+            return List.of();
+        }
+        List<Double> notRuledOut = againstLeader(result).notRuledOut();
+        return result.points().keySet().stream()
+                .filter(point -> ratio(result, point).isEmpty() || notRuledOut.contains(point))
+                .toList();
+    }
+
     private static List<Double> cutOff(Tuner.Result result) {
         return result.points().entrySet().stream()
                 .filter(it -> it.getValue().isCutOff())
@@ -222,10 +233,10 @@ final class TuneAnswer {
             return lines;
         }
         List<Double> good = judged(result, Verdict.AS_GOOD);
-        List<Double> notRuledOut = againstLeader(result).notRuledOut();
+        List<Double> exceptions = exceptions(result);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
-                + " of every value tried" + (notRuledOut.isEmpty() ? "" : " except " + stretches(result, notRuledOut)));
+                + " of every value tried" + (exceptions.isEmpty() ? "" : " except " + stretches(result, exceptions)));
         lines.add("as good:  " + stretches(result, good));
         List<Double> open = new ArrayList<>(judged(result, Verdict.CANNOT_TELL));
         // more runs would not settle these
@@ -237,6 +248,7 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
+        List<Double> notRuledOut = againstLeader(result).notRuledOut();
         if (!notRuledOut.isEmpty()) {
             lines.add("note: the limit cut off the runs of " + stretches(result, notRuledOut)
                     + " too early to rule out that they are faster; raise limit");
@@ -253,6 +265,7 @@ final class TuneAnswer {
         data.put("runs", result.runs());
         result.winner().ifPresent(winner -> data.put("winner", range.text(winner)));
         data.put("confirmed", result.confirmed());
+        data.put("except", exceptions(result).stream().map(range::text).toList());
         data.put(
                 "as_good",
                 judged(result, Verdict.AS_GOOD).stream()
