@@ -207,7 +207,9 @@ class StudyCaveatsTest {
                 .with("loss=0.01", "bandwidth=50/s", "instances=100", "timeout=2500ms", "limit=12s", "repetitions=2")
                 .run("tune", "--over", "load=window(1..4)", "--goal", "p50", "--runs", "200");
 
-        assertThat(search.out()).contains("window(2) leads, but the limit cut off the runs of window(1), which");
+        assertThat(search.out())
+                .contains("window(2) leads, but the limit cut off the runs of window(1), which")
+                .doesNotContain("as good");
         StillSource.assertExit(2, search);
     }
 
@@ -234,6 +236,19 @@ class StudyCaveatsTest {
         assertThat(study.with("limit=20min").run(search).out()).containsPattern("(?m)^ +300ms .* as good$");
         assertThat(study.with("limit=2700ms").run(search).out())
                 .containsPattern("(?m)^ +300ms .* cannot tell .cut off.$");
+    }
+
+    @Test
+    void a_search_calls_no_value_worse_than_a_leader_that_was_cut_off() {
+        Study study = lastVoting()
+                .with("instances=60", "compute=1ms", "timeout=500ms", "change-at=275ms", "later-delay=50ms")
+                .with("repetitions=2");
+        String[] search = {"tune", "--over", "load=window(1..10)", "--runs", "200"};
+
+        assertThat(study.with("limit=20min").run(search).out()).contains("best:     window(6)");
+        assertThat(study.with("limit=275ms").run(search).out())
+                .contains("window(1) leads, but its runs were still deciding")
+                .doesNotContain("worse");
     }
 
     @Test

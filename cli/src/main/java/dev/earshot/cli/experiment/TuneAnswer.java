@@ -293,8 +293,7 @@ final class TuneAnswer {
         ratio(result, point).ifPresent(ratio -> {
             Map<String, Object> toBest = CompareCommand.data(ratio, within);
             toBest.put("verdict", verdictOn(result, point).words());
-            if (setting.isCutOff()) {
-                // only a longer limit can tell
+            if (againstLeader(result).dependsOnLimit(point)) {
                 toBest.remove("runs_needed");
             }
             data.put("ratio", toBest);

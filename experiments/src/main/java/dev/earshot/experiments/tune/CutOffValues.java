@@ -49,15 +49,21 @@ public final class CutOffValues {
                 .toList();
     }
 
+    /** Whether only a longer limit can show that the value is as good: it was cut off, or the best value is not known. */
+    public boolean dependsOnLimit(double point) {
+        return at(point).isCutOff() || !unsettled().isEmpty();
+    }
+
     /**
-     * The verdict on a value, given that on what was measured of it. One that was cut off has shown only how its runs
-     * begin, so it is never as good. It is worse only if it would be so even if its missing instances took no time.
+     * The verdict on a value, given that on what was measured of it. Where that depends on the limit, the value is never
+     * as good. It is worse only than a leader that was not cut off, and even if its own missing instances took no time.
      */
     public Verdict verdict(double point, Verdict measured) {
-        if (!at(point).isCutOff()) {
+        if (!dependsOnLimit(point)) {
             return measured;
         }
-        return measured == Verdict.WORSE && bestCase(at(point)) > slowestAsGood ? Verdict.WORSE : Verdict.CANNOT_TELL;
+        boolean worse = measured == Verdict.WORSE && !at(leader).isCutOff() && bestCase(at(point)) > slowestAsGood;
+        return worse ? Verdict.WORSE : Verdict.CANNOT_TELL;
     }
 
     private SettingSummary at(double point) {
