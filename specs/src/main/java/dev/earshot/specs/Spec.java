@@ -56,6 +56,8 @@ public final class Spec<P> {
     /** The assumptions of a part that enforces nothing, beside one that does. */
     final Set<String> unawaited = new HashSet<>();
 
+    final StatementLog log = new StatementLog();
+
     final List<Class<?>> phase;
     Enforced<P> enforced;
     /** Null unless the author has allowed or forbidden telling. */
@@ -199,6 +201,7 @@ public final class Spec<P> {
      * @param claim the name of a claim, an assumption, a termination or one of its rounds, as reports print it
      */
     public Proof<P> proof(String claim) {
+        log.record(null);
         return new Proof<>(claim, guides::add);
     }
 
@@ -247,6 +250,7 @@ public final class Spec<P> {
         }
         Set<String> excepted = new LinkedHashSet<>(telling == null ? List.of() : telling.excepted());
         excepted.addAll(List.of(except));
+        log.record(null);
         telling = new TellingStatement(true, List.copyOf(excepted));
     }
 
@@ -266,7 +270,33 @@ public final class Spec<P> {
      * @since 0.7.0
      */
     public void forbidTelling() {
+        log.record(null);
         telling = new TellingStatement(false, List.of());
+    }
+
+    /**
+     * Says that the claims in a class, and in the classes within it, are not meant to be checked. Every method that takes
+     * the algorithm's {@code Spec} must state something or be left out; otherwise whatever checks claims refuses the
+     * algorithm. What has been stated stays stated, and reports list what is left out.
+     *
+     * <pre>{@code
+     * spec.leaveOut(Vote.Claims.class);
+     * }</pre>
+     *
+     * @since 0.10.0
+     */
+    public void leaveOut(Class<?> holder) {
+        leaveOut(holder.getName());
+    }
+
+    /**
+     * The same for one method or constant, or for a class that this code cannot access.
+     *
+     * @param name the qualified name, as in {@code "votes.Vote.Claims.liveness"}; it covers all overloads
+     * @since 0.10.0
+     */
+    public void leaveOut(String name) {
+        log.leaveOut(Objects.requireNonNull(name, "the name of what is left out"));
     }
 
     /**
@@ -343,7 +373,7 @@ public final class Spec<P> {
         int known = terminations.size();
         include(other.terminations, GoodPhases::name, wanted, terminations);
         for (GoodPhases<P> phases : terminations.subList(known, terminations.size())) {
-            phases.links().forEach(link -> unique(phases.nameOf(link)));
+            phases.links().forEach(link -> reserve(phases.nameOf(link)));
         }
         other.enforced().filter(it -> wanted.test(it.name())).ifPresent(it -> {
             enforce(it.name(), it.claim());
@@ -354,6 +384,7 @@ public final class Spec<P> {
                     other.telling.isAllowed(),
                     other.telling.excepted().stream().filter(wanted).toList());
         }
+        log.include(other.log, names::contains);
         other.unawaited.stream().filter(wanted).forEach(unawaited::add);
         other.lemmas.stream().filter(wanted).forEach(lemmas::add);
         // a name that the other specification lacks stays, so that the verifier still reports it
@@ -374,13 +405,19 @@ public final class Spec<P> {
     private <T> void include(List<T> stated, Function<T, String> name, Predicate<String> wanted, List<T> into) {
         for (T each : stated) {
             if (wanted.test(name.apply(each))) {
-                unique(name.apply(each));
+                reserve(name.apply(each));
                 into.add(each);
             }
         }
     }
 
+    /** Takes the name for a statement of the running methods. */
     private String unique(String name) {
+        log.record(name);
+        return reserve(name);
+    }
+
+    private String reserve(String name) {
         if (TAKEN.contains(name)) {
             throw new ProtocolException("the name \"" + name + "\" at " + ProtocolException.place(caller())
                     + " is reserved for a built-in check; choose another one");

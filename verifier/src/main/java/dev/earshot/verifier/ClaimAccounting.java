@@ -145,6 +145,11 @@ public final class ClaimAccounting {
                         report.protocol(), "give " + report.className() + " a nested Specification"));
     }
 
+    /** The names of the code whose claims the specification leaves out. */
+    public static List<String> leftOut(Report report) {
+        return ReportDetails.of(report).map(ReportDetails::leftOut).orElse(List.of());
+    }
+
     /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
     public static String rounds(Report report, ClaimReport claim) {
         return ReportDetails.of(report)

@@ -5,6 +5,7 @@ import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param goals those that {@link Goals} names
  * @param lemmasOfConsensus those that {@code Consensus.claim} adds for the proof of the others
  * @param ofComputedResults the claims that the author has excepted from told results
+ * @param leftOut the code whose claims the specification leaves out
  * @param nothingClaimed what to tell an author who claims nothing
  */
 @NullMarked
@@ -33,6 +35,7 @@ record ReportDetails(
         Set<String> goals,
         Set<String> lemmasOfConsensus,
         Set<String> ofComputedResults,
+        List<String> leftOut,
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness,
@@ -59,6 +62,7 @@ record ReportDetails(
                         .telling()
                         .map(TellingStatement::excepted)
                         .orElse(List.of())),
+                UncheckedClaims.leftOut(protocol),
                 nothingClaimed,
                 inferred,
                 List.copyOf(liveness),

@@ -3,6 +3,7 @@ package dev.earshot.verifier;
 import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
@@ -226,6 +227,7 @@ public final class Verifier {
     }
 
     private Report verified(Protocol<?> protocol, Set<String> claims) {
+        UncheckedClaims.refuse(protocol);
         return scheduled(scheduler -> backend.verify(protocol, claims, setup, scheduler));
     }
 }

@@ -79,7 +79,7 @@ final class JournalClassFinder {
                         entries.getOrDefault("parameters", "").split(", "))
                 .filter(it -> !it.isEmpty())
                 .toList();
-        Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
+        Protocol<?> protocol = Protocols.load(type, new ParameterOption(parameters).values(type, n), n);
         Identity here = Identity.of(entries.getOrDefault("group", ""), n, groups, protocol, values);
         difference = here.difference(stored);
         if (difference.isPresent()) {

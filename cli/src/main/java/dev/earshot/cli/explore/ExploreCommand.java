@@ -238,7 +238,7 @@ public final class ExploreCommand implements Command {
                 continue;
             }
             Protocol<?> protocol = Protocols.make(type, parameters.values(type, group.n), group.n);
-            Protocols.noteOverridden(protocol, console);
+            Protocols.noteLeftOut(protocol, console);
             Protocols.warnOfHashOrder(protocol, console);
             if (!protocol.inputs().isKnown()) {
                 throw new InputException("inputs of " + protocol.name() + " are of "

@@ -69,6 +69,6 @@ public final class GroupFileOptions {
         List<String> parameters = group.code().parameters().entrySet().stream()
                 .map(Object::toString)
                 .toList();
-        return Protocols.make(type, new ParameterOption(parameters).values(type, group.n()), group.n());
+        return Protocols.load(type, new ParameterOption(parameters).values(type, group.n()), group.n());
     }
 }

@@ -45,7 +45,7 @@ public final class ParameterOption {
      */
     public Map<String, Integer> forSomeGroup(Class<?> type) {
         Map<String, Integer> values = forAnyGroup(type);
-        Protocol<?> protocol = Protocols.make(type, values);
+        Protocol<?> protocol = Protocols.load(type, values);
         if (!values.isEmpty() && candidates(values).noneMatch(n -> isAllowed(protocol, n))) {
             String texts = values.entrySet().stream()
                     .map(each -> each.getKey() + "=" + each.getValue())

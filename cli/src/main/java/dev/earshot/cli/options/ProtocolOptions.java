@@ -30,7 +30,7 @@ public final class ProtocolOptions {
     public Protocol<?> load(Console console, int n) {
         Class<?> type = Protocols.find(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
-        Protocols.noteOverridden(protocol, console);
+        Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;
     }

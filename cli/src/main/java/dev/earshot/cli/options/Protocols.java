@@ -12,8 +12,8 @@ import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.OmittedRounds;
 import dev.earshot.specs.loading.ProtocolScanner;
-import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.verifier.bytecode.order.HashOrderCheck;
 import dev.earshot.verifier.report.launch.LauncherScript;
 import dev.earshot.verifier.report.launch.ShellWords;
@@ -133,29 +133,42 @@ public final class Protocols {
     }
 
     /**
-     * The algorithm of a class for a group of n, loaded and checked.
+     * The algorithm of a class for a group of n, for a command that checks its claims.
      *
      * @throws InputException if its parameters do not fit, or a class that it uses cannot be loaded
-     * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model
+     * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model, or some claims would not be checked
      */
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters, int n) {
-        Protocol<?> protocol = make(type, parameters);
+        return requireGroup(make(type, parameters), n);
+    }
+
+    /**
+     * The same for groups for which its parameters are allowed.
+     *
+     * @throws InputException if a class that it uses cannot be loaded
+     * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model, or some claims would not be checked
+     */
+    public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
+        Protocol<?> protocol = load(type, parameters);
+        UncheckedClaims.refuse(protocol);
+        return protocol;
+    }
+
+    /** Like {@link #make(Class, Map, int)}, whatever claims are missing: to deploy it, or to open what it has stored. */
+    public static Protocol<?> load(Class<?> type, Map<String, Integer> parameters, int n) {
+        return requireGroup(load(type, parameters), n);
+    }
+
+    /** Like {@link #make(Class, Map)}, whatever claims are missing. */
+    public static Protocol<?> load(Class<?> type, Map<String, Integer> parameters) {
+        return linked(type, () -> Protocol.of(type, parameters));
+    }
+
+    private static Protocol<?> requireGroup(Protocol<?> protocol, int n) {
         protocol.brokenConstraint(n).ifPresent(broken -> {
             throw new InputException(protocol.name() + " cannot run in this group: it requires " + broken
                     + "; choose another number of processes or other parameters");
         });
-        return protocol;
-    }
-
-    /**
-     * The algorithm of a class, loaded and checked, for groups for which its parameters are allowed.
-     *
-     * @throws InputException if a class that it uses cannot be loaded
-     * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model
-     */
-    public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
-        Protocol<?> protocol = linked(type, () -> Protocol.of(type, parameters));
-        UnreferencedSpecFinder.refuse(type, protocol.rounds(), protocol.spec());
         return protocol;
     }
 
@@ -175,11 +188,9 @@ public final class Protocols {
         }
     }
 
-    /** Names on standard error the inherited claims that a user's algorithm overrides. */
-    public static void noteOverridden(Protocol<?> protocol, Console console) {
-        if (!ClassOrigin.isOfCatalogue(protocol.type())) {
-            ClaimMessages.replaced(protocol).forEach(note -> console.err().println("note: " + note));
-        }
+    /** Lists on standard error what the specification leaves out. */
+    public static void noteLeftOut(Protocol<?> protocol, Console console) {
+        ClaimMessages.leftOut(protocol).ifPresent(note -> console.err().println("note: " + note));
     }
 
     /** Warns on standard error if a user's algorithm omits a round, or is seen to run differently in another JVM. */

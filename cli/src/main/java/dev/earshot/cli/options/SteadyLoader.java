@@ -3,6 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.specs.loading.ClassPathLoader;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,16 +15,27 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SteadyLoader extends ClassPathLoader {
     private final Map<String, Optional<byte[]>> files = new ConcurrentHashMap<>();
     private final Map<Path, String> given;
+    private final List<Path> ofAuthor;
 
     SteadyLoader(String name, URL[] places, ClassLoader parent) {
         super(name, places, parent);
         this.given = Map.of();
+        this.ofAuthor = List.of();
     }
 
-    /** @param given the places in their order, each with the text by which the operator named it */
-    SteadyLoader(String name, Map<Path, String> given, ClassLoader parent) {
+    /**
+     * @param given the places in their order, each with the text by which the operator named it
+     * @param ofAuthor those of them that are not libraries of a project
+     */
+    SteadyLoader(String name, Map<Path, String> given, List<Path> ofAuthor, ClassLoader parent) {
         super(name, given.keySet().stream().map(ClassPathLoader::url).toArray(URL[]::new), parent);
         this.given = given;
+        this.ofAuthor = ofAuthor;
+    }
+
+    @Override
+    protected List<Path> placesOfAuthor() {
+        return ofAuthor;
     }
 
     @Override

@@ -9,9 +9,11 @@ import dev.earshot.specs.account.ClaimStatusTable.Kind;
 import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -43,8 +45,11 @@ public final class ObservedRunVerdicts {
                 account.record(claim.name(), ClaimStatus.NOT_CHECKED, "no run was seen to get that far");
             }
         }
-        if (account.claimsNothing() && ClaimMessages.slip(protocol).isEmpty()) {
+        // only a stored run gets here with unchecked claims beside stated ones
+        if (UncheckedClaims.problem(protocol).isEmpty()) {
             account.allowNoClaims();
+        } else if (!account.claimsNothing()) {
+            account.besides(ClaimStatus.NOT_CHECKED);
         }
     }
 
@@ -96,6 +101,10 @@ public final class ObservedRunVerdicts {
         }
         if (account.outcome() == OverallOutcome.HOLDS) {
             return "";
+        }
+        Optional<String> unchecked = UncheckedClaims.problem(protocol);
+        if (unchecked.isPresent()) {
+            return "  undecided: some claims of " + protocol.name() + " were not checked: " + unchecked.get() + "\n";
         }
         List<ClaimStatusTable.Entry> open = account.entries(ClaimStatus.NOT_CHECKED);
         return "  undecided: no run of " + protocol.name() + " was seen to test "

@@ -103,8 +103,8 @@ public final class ReplayCommand extends Question {
                         "'" + file + "' is a run of " + recorded.protocol() + ", which is not in the catalogue"
                                 + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
                                 + "; name its .java file too, or add its classes to --classpath"));
-        Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
-        Protocols.noteOverridden(protocol, console);
+        Protocol<?> protocol = Protocols.load(type, recorded.parameters(), recorded.n());
+        Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         Recording recording = recorded.decode(protocol);
         return replayed(console, protocol, recording, recorded.lasso(recording), recorded.migration(protocol));

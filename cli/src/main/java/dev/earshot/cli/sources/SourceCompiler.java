@@ -37,10 +37,12 @@ public final class SourceCompiler {
     public Compilation compile(List<Path> files, List<Path> moreRoots) {
         List<SourceFile> named = files.stream().map(SourceFile::read).toList();
         SourcePath sources = new SourcePath(named, moreRoots);
-        String key = ContentHash.of(List.of(Runtime.version(), libraries, libraryVersions, moreRoots, named)
-                .toString());
         ClassCache cache = new ClassCache(console.caches().resolve("classes"));
         try {
+            // a new package is in none of the folders that a cached compilation has searched
+            String key = ContentHash.of(
+                    List.of(Runtime.version(), libraries, libraryVersions, moreRoots, named, sources.packages())
+                            .toString());
             return cache.find(key, sources).orElseGet(() -> keep(cache, key, sources, javac(sources)));
         } catch (CompilationException e) {
             return new Compilation(Optional.empty(), String.valueOf(e.getMessage()), sources.searched());

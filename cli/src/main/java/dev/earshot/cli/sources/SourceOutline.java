@@ -6,28 +6,38 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParameterizedTypeTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeParameterTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.tree.WildcardTree;
 import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/** The classes that a source declares, extends and specifies, by their simple names in its syntax tree. */
+/** The classes that a source declares, and the types that it writes, by their simple names in its syntax tree. */
 final class SourceOutline {
+    /** A class and one of its direct supertypes. An anonymous class has an empty name. */
+    record Extension(String subtype, Tree supertype) {
+        String supertypeName() {
+            return simpleName(supertype);
+        }
+
+        List<String> arguments() {
+            return argumentsOf(supertype).map(SourceOutline::simpleName).toList();
+        }
+    }
+
     private final Set<String> topLevel = new HashSet<>();
     private final Set<String> declared = new HashSet<>();
-    private final Set<String> concrete = new HashSet<>();
-    private final Set<String> extended = new HashSet<>();
-    private final Set<String> packages = new TreeSet<>();
-    private final List<Tree> specified = new ArrayList<>();
-    private final List<ClassHeader> headers = new ArrayList<>();
+    private final Set<String> memberTypes = new HashSet<>();
+    private final List<Extension> extensions = new ArrayList<>();
+    private final List<ParameterizedTypeTree> applications = new ArrayList<>();
     private final List<TypeParameterTree> variables = new ArrayList<>();
     private final boolean hasErrors;
 
@@ -35,7 +45,6 @@ final class SourceOutline {
     SourceOutline(Iterable<? extends CompilationUnitTree> trees, boolean hasErrors) {
         this.hasErrors = hasErrors;
         for (CompilationUnitTree tree : trees) {
-            tree.getImports().forEach(each -> addQualifiers(each.getQualifiedIdentifier()));
             for (Tree declaration : tree.getTypeDecls()) {
                 if (declaration instanceof ClassTree type) {
                     topLevel.add(type.getSimpleName().toString());
@@ -43,18 +52,6 @@ final class SourceOutline {
             }
         }
         new Collector().scan(trees, null);
-    }
-
-    private void addQualifiers(Tree name) {
-        if (erased(name) instanceof MemberSelectTree qualified) {
-            packages.add(qualified.getExpression().toString());
-            addQualifiers(qualified.getExpression());
-        }
-    }
-
-    /** The qualifiers of its imports and supertypes. The syntax does not tell which of them are packages. */
-    Set<String> packages() {
-        return packages;
     }
 
     /** Whether the outline may be incomplete. */
@@ -66,62 +63,51 @@ final class SourceOutline {
         return declared.contains(name);
     }
 
-    /** The classes that could be protocols: they extend a class, and are not abstract. */
-    Set<String> concreteSubclasses() {
-        return concrete;
+    Set<String> topLevel() {
+        return topLevel;
     }
 
-    Set<String> superclasses() {
-        return extended;
+    List<Extension> extensions() {
+        return extensions;
+    }
+
+    /** Whether a variable or the result of a method has this type. */
+    boolean hasMemberOf(String type) {
+        return memberTypes.contains(type);
+    }
+
+    /** The names of the generic types to which it gives this class as an argument. */
+    Stream<String> genericsOf(String name) {
+        return applications.stream().filter(type -> hasArgument(type, name)).map(SourceOutline::simpleName);
     }
 
     /**
-     * Whether it has {@code Specification<T>} or {@code specify(Spec<T>)} for a class of another file. {@code T} is that
-     * class, or a type variable that it bounds.
+     * Whether an argument of the type is the class, or is bounded by it. A simple name that this file declares means that
+     * declaration, unless the class is its own.
      */
-    boolean specifies(String name) {
-        return !topLevel.contains(name)
-                && specified.stream()
-                        .flatMap(this::withBounds)
-                        .map(SourceOutline::erased)
-                        .anyMatch(type ->
-                                simpleName(type).equals(name) && (type instanceof MemberSelectTree || !declares(name)));
+    boolean hasArgument(Tree type, String name, boolean isOwn) {
+        return argumentsOf(type)
+                .flatMap(this::withBounds)
+                .map(SourceOutline::erased)
+                .anyMatch(it -> simpleName(it).equals(name)
+                        && (isOwn || it instanceof MemberSelectTree || !declares(name)));
     }
 
-    /** Its classes that have a name, nested ones included. */
-    List<ClassHeader> headers() {
-        return headers;
+    private boolean hasArgument(Tree type, String name) {
+        return hasArgument(type, name, false);
     }
 
-    private static ClassHeader header(ClassTree type, String outermost) {
-        return new ClassHeader(
-                type.getSimpleName().toString(),
-                outermost,
-                type.getKind() != Tree.Kind.INTERFACE
-                        && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT),
-                type.getTypeParameters().stream()
-                        .map(it -> new ClassHeader.Variable(it.getName().toString(), typeNames(it.getBounds())))
-                        .toList(),
-                typeNames(Stream.<Tree>concat(
-                                Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
-                        .toList()));
-    }
-
-    private static List<ClassHeader.TypeName> typeNames(List<? extends Tree> types) {
-        return types.stream().map(SourceOutline::typeName).toList();
-    }
-
-    private static ClassHeader.TypeName typeName(Tree type) {
+    private static Stream<? extends Tree> argumentsOf(Tree type) {
         if (type instanceof AnnotatedTypeTree annotated) {
-            return typeName(annotated.getUnderlyingType());
+            return argumentsOf(annotated.getUnderlyingType());
         }
-        return new ClassHeader.TypeName(
-                erased(type) instanceof MemberSelectTree qualified ? simpleName(qualified.getExpression()) : "",
-                simpleName(type),
-                type instanceof ParameterizedTypeTree generic ? typeNames(generic.getTypeArguments()) : List.of());
+        return type instanceof ParameterizedTypeTree generic ? generic.getTypeArguments().stream() : Stream.empty();
     }
 
     private Stream<Tree> withBounds(Tree type) {
+        if (type instanceof WildcardTree wildcard) {
+            return Stream.ofNullable(wildcard.getBound()).flatMap(this::withBounds);
+        }
         return Stream.concat(
                 Stream.of(type),
                 variables.stream()
@@ -147,31 +133,21 @@ final class SourceOutline {
     }
 
     private final class Collector extends TreeScanner<@Nullable Void, @Nullable Void> {
-        private String outermost = "";
-        private int depth;
-
         @Override
         public @Nullable Void visitClass(ClassTree type, @Nullable Void unused) {
             String name = type.getSimpleName().toString();
             declared.add(name);
-            if (depth == 0) {
-                outermost = name;
+            Stream.<Tree>concat(Stream.ofNullable(type.getExtendsClause()), type.getImplementsClause().stream())
+                    .forEach(supertype -> extensions.add(new Extension(name, supertype)));
+            return super.visitClass(type, null);
+        }
+
+        @Override
+        public @Nullable Void visitNewClass(NewClassTree creation, @Nullable Void unused) {
+            if (creation.getClassBody() != null) {
+                extensions.add(new Extension("", creation.getIdentifier()));
             }
-            if (!name.isEmpty()) {
-                headers.add(header(type, outermost));
-            }
-            type.getImplementsClause().forEach(SourceOutline.this::addQualifiers);
-            if (type.getExtendsClause() != null) {
-                addQualifiers(type.getExtendsClause());
-                extended.add(simpleName(type.getExtendsClause()));
-                if (!type.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
-                    concrete.add(name);
-                }
-            }
-            depth++;
-            super.visitClass(type, null);
-            depth--;
-            return null;
+            return super.visitNewClass(creation, null);
         }
 
         @Override
@@ -182,25 +158,20 @@ final class SourceOutline {
 
         @Override
         public @Nullable Void visitParameterizedType(ParameterizedTypeTree type, @Nullable Void unused) {
-            addArguments(type, "Specification");
+            applications.add(type);
             return super.visitParameterizedType(type, null);
         }
 
         @Override
-        public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
-            if (method.getName().contentEquals("specify")) {
-                method.getParameters().forEach(parameter -> addArguments(parameter.getType(), "Spec"));
-            }
-            return super.visitMethod(method, null);
+        public @Nullable Void visitVariable(VariableTree variable, @Nullable Void unused) {
+            Stream.ofNullable(variable.getType()).forEach(type -> memberTypes.add(simpleName(type)));
+            return super.visitVariable(variable, null);
         }
 
-        private void addArguments(Tree type, String generic) {
-            if (type instanceof AnnotatedTypeTree annotated) {
-                addArguments(annotated.getUnderlyingType(), generic);
-            } else if (type instanceof ParameterizedTypeTree applied
-                    && simpleName(applied).equals(generic)) {
-                specified.addAll(applied.getTypeArguments());
-            }
+        @Override
+        public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
+            Stream.ofNullable(method.getReturnType()).forEach(type -> memberTypes.add(simpleName(type)));
+            return super.visitMethod(method, null);
         }
     }
 }

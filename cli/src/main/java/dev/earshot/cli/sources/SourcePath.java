@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ final class SourcePath {
     private final List<SourceFile> named;
     private final List<Path> moreRoots;
     private final Map<Path, List<SourceFile>> folders = new TreeMap<>();
+    private final SortedSet<String> packages = new TreeSet<>();
 
     /** @param moreRoots are searched after the folders and roots of the named files */
     SourcePath(List<SourceFile> named, List<Path> moreRoots) {
@@ -30,6 +33,23 @@ final class SourcePath {
 
     List<SourceFile> named() {
         return named;
+    }
+
+    /**
+     * The packages whose files may hold claims of the named ones: their own, and all that can import them. No other
+     * package can name a class of the unnamed one.
+     */
+    SortedSet<String> packages() {
+        if (packages.isEmpty()) {
+            named.forEach(file -> packages.add(file.packageName()));
+            List<SourceFile> importable =
+                    named.stream().filter(file -> !file.packageName().isEmpty()).toList();
+            importable.forEach(file -> read(file.folder()).forEach(beside -> packages.add(beside.packageName())));
+            Stream.concat(importable.stream().map(SourceFile::root), moreRoots.stream())
+                    .distinct()
+                    .forEach(root -> packages.addAll(PackageFolders.below(root)));
+        }
+        return packages;
     }
 
     /** The files of a package, one for each name. */

@@ -89,7 +89,7 @@ public final class ExplainCommand extends Question {
         Reader reader = SourceFolders.reader(console.directory());
         Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
-        Protocols.noteOverridden(protocol, console);
+        Protocols.noteLeftOut(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();

@@ -66,7 +66,7 @@ public final class InferCommand extends Question {
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
-        Protocols.noteOverridden(protocol, console);
+        Protocols.noteLeftOut(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();

@@ -58,7 +58,7 @@ public final class ShowCommand extends Question {
             console.folders().take(console, folder, "--smt");
         }
         Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
-        Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
+        Protocol<?> protocol = Protocols.load(type, new ParameterOption(parameters).forSomeGroup(type));
         Extract extract = Extract.of(SourceFolders.reader(console.directory()), protocol);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("protocol", type.getName());

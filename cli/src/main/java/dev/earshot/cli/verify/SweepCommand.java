@@ -87,7 +87,7 @@ public final class SweepCommand extends Question {
         // what the constructor refuses is told before anything long is done
         grid.forEach(values -> Protocols.make(type, values));
         Protocol<?> protocol = Protocols.make(type, grid.get(0));
-        Protocols.noteOverridden(protocol, console);
+        Protocols.noteLeftOut(protocol, console);
         Optional<Answer> nothing = ExplainSweepVerdicts.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();

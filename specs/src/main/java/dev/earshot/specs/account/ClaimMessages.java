@@ -2,11 +2,9 @@ package dev.earshot.specs.account;
 
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.loading.SpecificationLookup;
-import dev.earshot.specs.loading.UnreferencedSpecFinder;
-import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -16,20 +14,12 @@ public final class ClaimMessages {
 
     /** The line for {@link OverallOutcome#NOTHING_CLAIMED}, with the likely slip and without a line break. */
     public static String nothingClaimed(Protocol<?> protocol) {
-        return nothingClaimed(protocol.name(), slip(protocol).orElseGet(() -> advice(protocol)));
+        return nothingClaimed(protocol.name(), UncheckedClaims.problem(protocol).orElseGet(() -> advice(protocol)));
     }
 
     /** The line for {@link OverallOutcome#NOTHING_CLAIMED}, for the protocol of this name and with this advice. */
     public static String nothingClaimed(String protocol, String advice) {
         return "NOTHING CLAIMED  " + protocol + " has no claims, so nothing was verified; " + advice;
-    }
-
-    /** Where a protocol without claims has some that are not found, and what to do. */
-    public static Optional<String> slip(Protocol<?> protocol) {
-        return unused(protocol).slips().stream()
-                .findFirst()
-                .or(() -> UnreferencedSpecFinder.slips(protocol.type(), protocol.rounds(), protocol.spec()).stream()
-                        .findFirst());
     }
 
     private static String advice(Protocol<?> protocol) {
@@ -38,21 +28,17 @@ public final class ClaimMessages {
                 : "state an invariant, property, step, reachable state or termination in specify: premises do not count";
     }
 
-    /** A note for each inherited specification that is overridden. */
-    public static List<String> replaced(Protocol<?> protocol) {
-        return unused(protocol).replaced().stream()
-                .map(type -> "the inherited claims of " + type.getName() + " are overridden, and not checked")
-                .toList();
+    /** The note that lists the code whose claims the specification leaves out, if there is any. */
+    public static Optional<String> leftOut(Protocol<?> protocol) {
+        return Optional.of(UncheckedClaims.leftOut(protocol))
+                .filter(names -> !names.isEmpty())
+                .map(names -> "left out, and not checked: " + String.join(", ", names));
     }
 
     /** The note of a search, which takes the assumptions for granted, if a condition is enforced. */
     public static Optional<String> uncheckedEnforcement(Spec<?> spec) {
         return spec.enforced()
                 .map(it -> "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions");
-    }
-
-    private static UnusedSpecifications unused(Protocol<?> protocol) {
-        return new UnusedSpecifications(protocol.type(), protocol.rounds(), protocol.spec());
     }
 
     /** The claims with the rounds that they are limited to, as in {@code agreement, locked (after Vote)}. */

@@ -35,15 +35,6 @@ public final class ClassCopies extends ClassLoader {
         return className.replace('.', '/') + ".class";
     }
 
-    /** The copy of a class, or the class itself if it is shared. */
-    Class<?> copyOf(Class<?> original) {
-        try {
-            return loadClass(original.getName());
-        } catch (ClassNotFoundException e) {
-            throw new TypeNotPresentException(original.getName(), e);
-        }
-    }
-
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
         return files.containsKey(name)

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,11 @@ public class ClassPathLoader extends URLClassLoader {
     /** How reports name a folder or jar of this loader. */
     protected String describe(Path place) {
         return place.toString();
+    }
+
+    /** The folders and jars that are searched for the claims of its algorithms, besides their own. */
+    protected List<Path> placesOfAuthor() {
+        return List.of();
     }
 
     /** The content of a resource; null if there is none or it cannot be read. */

@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The classes that a class file names (The Java Virtual Machine Specification, 4.4), by their internal names. It reads
@@ -27,32 +28,26 @@ public final class ConstantPool {
     private static final int UTF8 = 1;
     private static final byte LDC = 0x12;
     private static final byte LDC_W = 0x13;
-    private static final byte INVOKEVIRTUAL = (byte) 0xb6;
     private static final byte INVOKESTATIC = (byte) 0xb8;
-    private static final byte INVOKEDYNAMIC = (byte) 0xba;
-    private static final byte GETSTATIC = (byte) 0xb2;
-    private static final byte GETFIELD = (byte) 0xb4;
 
     private final String[] texts;
     private final int[] classes;
     private final int[] strings;
     private final Set<Integer> used = new HashSet<>();
-    private final List<Reference> references = new ArrayList<>();
+    private final Map<Integer, Reference> references = new LinkedHashMap<>();
     private final int[] memberNames;
+    /** For a name and type, the index of its descriptor; for a dynamic call, that of its name and type. */
+    private final int[] descriptors;
     /** For a method handle, the index of its reference; for a dynamic call, the number of its bootstrap method. */
     private final int[] targets;
 
     private final String own;
     private final String superclass;
-    private final Set<String> interfaces = new HashSet<>();
     private final byte[] members;
     private final int end;
 
     /** A field or method, by the indices of its entries. */
-    private record Reference(int index, boolean isField, int owner, int nameAndType) {}
-
-    /** A field that code reads or a method that it calls, with the binary name of the class that it names for that. */
-    record Use(boolean isField, String owner, String name) {}
+    private record Reference(int index, int owner, int nameAndType) {}
 
     private ConstantPool(DataInputStream in) throws IOException {
         int length = in.available();
@@ -62,6 +57,7 @@ public final class ConstantPool {
         classes = new int[count];
         strings = new int[count];
         memberNames = new int[count];
+        descriptors = new int[count];
         targets = new int[count];
         for (int i = 1; i < count; i++) {
             int tag = in.readUnsignedByte();
@@ -72,18 +68,18 @@ public final class ConstantPool {
             } else if (tag == STRING) {
                 strings[i] = in.readUnsignedShort();
             } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
-                Reference reference = new Reference(i, tag == FIELD, in.readUnsignedShort(), in.readUnsignedShort());
-                references.add(reference);
+                Reference reference = new Reference(i, in.readUnsignedShort(), in.readUnsignedShort());
+                references.put(i, reference);
                 used.add(reference.owner());
             } else if (tag == NAME_AND_TYPE) {
                 memberNames[i] = in.readUnsignedShort();
-                in.skipBytes(2);
+                descriptors[i] = in.readUnsignedShort();
             } else if (tag == METHOD_HANDLE) {
                 in.skipBytes(1);
                 targets[i] = in.readUnsignedShort();
             } else if (tag == INVOKE_DYNAMIC) {
                 targets[i] = in.readUnsignedShort();
-                in.skipBytes(2);
+                descriptors[i] = in.readUnsignedShort();
             } else {
                 in.skipBytes(size(tag));
                 // a long or a double takes two places
@@ -97,9 +93,7 @@ public final class ConstantPool {
         superclass = above == 0 ? "" : className(above);
         used.add(above);
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            int index = in.readUnsignedShort();
-            used.add(index);
-            interfaces.add(className(index));
+            used.add(in.readUnsignedShort());
         }
         members = in.readAllBytes();
     }
@@ -110,7 +104,7 @@ public final class ConstantPool {
      * @throws IOException if it is none
      */
     public static ConstantPool of(byte[] file) throws IOException {
-        return new ConstantPool(new DataInputStream(new ByteArrayInputStream(file)));
+        return new ConstantPool(stream(file));
     }
 
     private String className(int index) throws IOException {
@@ -143,7 +137,7 @@ public final class ConstantPool {
 
     /** The content of an attribute of the class. */
     private Optional<DataInputStream> attribute(String name) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+        DataInputStream in = stream(members);
         skipMembers(in);
         skipMembers(in);
         for (int left = in.readUnsignedShort(); left > 0; left--) {
@@ -177,71 +171,47 @@ public final class ConstantPool {
         return superclass;
     }
 
-    /** Whether the code uses a field, method or constructor of this name. */
-    boolean refersTo(Class<?> owner, String member) {
-        String name = owner.getName().replace('.', '/');
-        return references.stream()
-                .anyMatch(it ->
-                        name.equals(texts[classes[it.owner()]]) && member.equals(texts[memberNames[it.nameAndType()]]));
-    }
-
-    /** Whether the class directly implements or extends the interface. */
-    boolean hasInterface(Class<?> type) {
-        return interfaces.contains(type.getName().replace('.', '/'));
-    }
-
-    /** The binary names of the classes whose members the code uses. */
-    Stream<String> owners() {
-        return references.stream().map(this::ownerOf).distinct();
-    }
-
-    /** The binary names of the classes in which it calls a method, or may read a field, of this name. */
-    Stream<String> owners(String member) {
-        return references.stream()
-                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]]) && (!it.isField() || mayRead(it)))
-                .map(this::ownerOf);
-    }
-
-    private String ownerOf(Reference reference) {
-        return texts[classes[reference.owner()]].replace('/', '.');
-    }
-
-    /** Looks for the bytes of the instruction without decoding the code, so it misses no read. */
-    private boolean mayRead(Reference field) {
-        for (int i = 0; i + 2 < members.length; i++) {
-            if ((members[i] == GETSTATIC || members[i] == GETFIELD)
-                    && members[i + 1] == (byte) (field.index() >> 8)
-                    && members[i + 2] == (byte) field.index()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** What the methods of this name may use, with the methods of the lambdas that they make. It decodes no code, so it misses none. */
-    List<Use> usesIn(String method) throws IOException {
-        Set<Integer> indices = new HashSet<>();
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(members));
+    /** The table of methods (4.6). */
+    DataInputStream methods() throws IOException {
+        DataInputStream in = stream(members);
         skipMembers(in);
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            in.skipBytes(2);
-            boolean counts = method.equals(texts[in.readUnsignedShort()]);
-            in.skipBytes(2);
-            int start = members.length - in.available();
-            skipAttributes(in);
-            int stop = members.length - in.available();
-            for (int at = start; counts && at + 2 < stop; at++) {
-                if (members[at] == GETFIELD || (members[at] >= INVOKEVIRTUAL && members[at] < INVOKEDYNAMIC)) {
-                    indices.add(indexAt(at + 1));
-                } else if (members[at] == INVOKEDYNAMIC && indexAt(at + 1) < targets.length) {
-                    indices.addAll(handlesOf(targets[indexAt(at + 1)]));
-                }
+        return in;
+    }
+
+    static DataInputStream stream(byte[] bytes) {
+        return new DataInputStream(new ByteArrayInputStream(bytes));
+    }
+
+    /** The field or method with this index in the pool. */
+    MethodCode.Member member(int index) throws IOException {
+        Reference reference = references.get(index);
+        if (reference == null) {
+            throw new IOException("entry " + index + " of the constant pool is not a field or method");
+        }
+        return new MethodCode.Member(
+                className(reference.owner()).replace('/', '.'),
+                texts[memberNames[reference.nameAndType()]],
+                texts[descriptors[reference.nameAndType()]]);
+    }
+
+    /** The binary name of the class with this index in the pool, if the entry is a class. */
+    Optional<String> classAt(int index) {
+        return Optional.ofNullable(texts[classes[index]]).map(name -> name.replace('/', '.'));
+    }
+
+    /** The method that the lambda of a dynamic call site runs; none if the site has no method handle. */
+    MethodCode.Member implementation(int site) throws IOException {
+        for (int handle : handlesOf(targets[site])) {
+            if (references.containsKey(handle)) {
+                return member(handle);
             }
         }
-        return references.stream()
-                .filter(it -> indices.contains(it.index()))
-                .map(it -> new Use(it.isField(), ownerOf(it), texts[memberNames[it.nameAndType()]]))
-                .toList();
+        return MethodCode.Member.NONE;
+    }
+
+    /** The descriptor of a dynamic call site, whose parameters are what a lambda captures. */
+    String descriptorOfSite(int site) {
+        return texts[descriptors[descriptors[site]]];
     }
 
     /** The indices of the references that a bootstrap method gets as handles (4.7.23). */
@@ -265,7 +235,7 @@ public final class ConstantPool {
     /** The string constants that are the last argument of a static method of this name. It decodes no code, so it misses none. */
     public Set<String> constantsPassedTo(String method) {
         Set<String> constants = new LinkedHashSet<>();
-        for (Reference called : references) {
+        for (Reference called : references.values()) {
             if (!method.equals(texts[memberNames[called.nameAndType()]])) {
                 continue;
             }

@@ -205,7 +205,7 @@ public final class ProtocolScanner {
         }
     }
 
-    private static List<String> inFolder(Path root) throws IOException {
+    static List<String> inFolder(Path root) throws IOException {
         List<String> files = new ArrayList<>();
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override

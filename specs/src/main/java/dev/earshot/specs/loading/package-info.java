@@ -1,4 +1,4 @@
-/** Which compiled classes are meant when a protocol is named. */
+/** Which compiled classes are meant when a protocol is named: its own, and those that hold its claims. */
 @NullMarked
 package dev.earshot.specs.loading;
 

@@ -19,11 +19,11 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.loading.ClaimCoverage;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.loading.RoundFieldCheck;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.loading.SpecificationLookup;
-import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.output.ProtocolOutput;
 import dev.earshot.specs.parts.LiftedSpec;
 import dev.earshot.specs.parts.SequencePart;
@@ -80,6 +80,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     final List<Protocol<?>> parts;
 
     final List<LiftedSpec<P>> inherited;
+    /** Whether it has the claims of its class, and not those that a program has given. A part's sequence answers for it. */
+    final boolean hasClaimsOfClass;
     /** What the author has stated; null if the claims were derived from those of another protocol. */
     private final Optional<Specification<? super P>> authored;
 
@@ -90,6 +92,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private volatile int lastAllowed;
     /** Made on first use; a race only makes it twice. */
     private volatile MessageTypes.Resolved messages;
+    /** Judged on first use; a race only judges it twice. */
+    volatile ClaimCoverage coverage;
     /** Read on first use; a race only reads them twice. */
     private volatile ProcessConstants constants;
 
@@ -128,14 +132,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.spec = new Spec<>(rounds);
         this.whole = SequencePart.of(sample);
         this.parts = whole.isSequence() ? List.of(part(SequenceSide.FIRST), part(SequenceSide.SECOND)) : List.of();
+        this.hasClaimsOfClass = specification
+                .map(it -> it instanceof SameClaims<?> same && same.original().hasClaimsOfClass)
+                .orElse(within == null);
         this.authored = known == null ? specification : null;
         this.inherited = known == null ? inherit() : known;
         Optional<Specification<? super P>> chosen =
                 specification.or(() -> SpecificationLookup.of(type).map(Protocol::<P>specification));
         chosen.ifPresent(it -> ((Specification<P>) it).specify(spec));
-        if (specification.isEmpty() && chosen.isPresent()) {
-            UnusedSpecifications.refuse(type, spec, new UnusedSpecifications(type, rounds, spec).slips());
-        }
         this.altered = spec.assumptions().stream()
                 .anyMatch(assumption -> assumption
                         .named()
@@ -200,7 +204,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * The algorithm whose processes the supplier makes, with the specification that {@link SpecificationLookup#of}
      * finds for its class, if any.
      *
-     * @throws ProtocolException if the class breaks a rule of the model, or has claims that this specification leaves out
+     * @throws ProtocolException if the class breaks a rule of the model
      */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(Supplier<P> maker) {
         return linked(maker, Optional.empty(), null);
@@ -303,7 +307,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     private Specification<P> same() {
-        return copy -> copy.include(spec, name -> true);
+        return new SameClaims<>(this);
+    }
+
+    private record SameClaims<P extends RoundProcess<?, ?>>(Protocol<P> original) implements Specification<P> {
+        @Override
+        public void specify(Spec<P> copy) {
+            copy.include(original.spec, name -> true);
+        }
     }
 
     private static Supplier<RoundProcess<?, ?>> maker(Class<?> type, Map<String, Integer> parameters) {

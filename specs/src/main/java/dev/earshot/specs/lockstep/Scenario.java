@@ -58,6 +58,7 @@ public final class Scenario<P extends RoundProcess<?, ?>> {
 
     /** A scenario for this algorithm and its claims. */
     public static <P extends RoundProcess<?, ?>> Scenario<P> of(Protocol<P> protocol) {
+        UncheckedClaims.refuse(protocol);
         return new Scenario<>(protocol);
     }
 

@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -233,6 +234,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             IntPredicate progress,
             Consumer<Lockstep<P>> observer,
             Consumer<SampledRun<P>> ended) {
+        UncheckedClaims.refuse(protocol);
         List<Object> domain = domain();
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.UnreferencedSpecFinder;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
@@ -84,14 +84,14 @@ public final class Earshot {
     public static Verification verify(ProtocolVerifier verifier, Class<?> type) {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
-        UnreferencedSpecFinder.refuse(type, protocol.rounds(), protocol.spec());
+        UncheckedClaims.refuse(protocol);
         return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
-        UnreferencedSpecFinder.refuse(protocol.type(), protocol.rounds(), protocol.spec());
+        UncheckedClaims.refuse(protocol);
         return Verification.of(announced(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 

@@ -161,7 +161,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     }
 
     private List<String> closingNotes(ProofModel<P> model, List<ClaimReport> claims, int stopped) {
-        List<String> notes = new ArrayList<>(ClaimMessages.replaced(protocol));
+        List<String> notes = new ArrayList<>();
+        ClaimMessages.leftOut(protocol).filter(any -> !isPart).ifPresent(notes::add);
         if (claims.isEmpty() && asked.stream().anyMatch(ClaimAccounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }

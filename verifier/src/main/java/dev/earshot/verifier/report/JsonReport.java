@@ -76,6 +76,9 @@ final class JsonReport {
         if (ClaimAccounting.claimsNothing(report)) {
             node.put("nothingClaimed", ClaimAccounting.nothingClaimed(report));
         }
+        if (!ClaimAccounting.leftOut(report).isEmpty()) {
+            node.set("leftOut", JsonTrees.array(ClaimAccounting.leftOut(report), JsonTrees::string));
+        }
         if (!report.inferred().isEmpty()) {
             node.set("inferred", JsonTrees.array(report.inferred(), JsonTrees::string));
         }

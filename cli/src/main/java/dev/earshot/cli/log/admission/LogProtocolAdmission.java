@@ -7,6 +7,7 @@ import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.verifier.variation.DecisionFacts;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public final class LogProtocolAdmission {
             verdict = verdict == Exit.HOLDS
                     ? verdict
                     : PreflightVerification.verify(console, forAllInputs(console, protocol));
+            if (verdict == Exit.HOLDS && UncheckedClaims.problem(protocol).isPresent()) {
+                verdict = Exit.UNDECIDED;
+            }
             if (verdict == Exit.HOLDS) {
                 return Optional.of(DecisionFacts.of(protocol)
                         .map(facts -> slots.proved(facts.repeatableRounds(), facts.needsMajority(slots.earlyRound())))
@@ -60,12 +64,14 @@ public final class LogProtocolAdmission {
     private static <P extends RoundProcess<?, ?>> Protocol<P> forAllInputs(Console console, Protocol<P> protocol) {
         List<String> given =
                 protocol.spec().given().stream().map(it -> it.name()).toList();
-        if (given.isEmpty()) {
+        if (!given.isEmpty()) {
+            console.err()
+                    .println("note: a log accepts arbitrary inputs, so " + protocol.name() + " is verified without "
+                            + given);
+        } else if (UncheckedClaims.problem(protocol).isEmpty()) {
             return protocol;
         }
-        console.err()
-                .println("note: a log accepts arbitrary inputs, so " + protocol.name() + " is verified without "
-                        + given);
+        // the verifier takes claims that are given to it, and a refuted one must stop a new log in any case
         return protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !given.contains(name)));
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,6 +44,7 @@ public record Setup<P extends RoundProcess<?, ?>>(
         Optional<Schedule> origin,
         boolean tells) {
     public static <P extends RoundProcess<?, ?>> Setup<P> of(Protocol<P> protocol, ExplorationOptions options) {
+        UncheckedClaims.refuse(protocol);
         List<Claim<P>> all = protocol.spec().claims();
         List<GoodPhases<P>> terminations = protocol.spec().terminations();
         refuseUnknown(

@@ -1,0 +1,60 @@
+package dev.earshot.specs.loading;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.sequence.Sequence;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides whether a {@code Spec<P>} is that of an algorithm, by its {@code P} and by the class in which it stands. */
+final class ClaimSubject {
+    private final Class<?> process;
+    private final Set<Class<?>> types;
+
+    ClaimSubject(Class<?> process) {
+        this.process = process;
+        this.types = SpecificationLookup.hierarchy(process);
+        types.remove(Sequence.class);
+    }
+
+    /** The algorithm and its supertypes, without those of the JDK and of the model. */
+    Set<Class<?>> types() {
+        return types;
+    }
+
+    /**
+     * Whether claims about {@code P} in this class are the algorithm's. Claims about any process at all are a library,
+     * unless the algorithm holds them. Claims about a common supertype belong to the algorithm that holds them.
+     *
+     * @param bounds the meaning of {@code P}; none if that is not known, and the class then counts if it names the
+     *     algorithm
+     */
+    boolean owns(List<Class<?>> bounds, CompiledClass holder) {
+        Optional<Class<?>> around = holder.type().flatMap(this::algorithmAround);
+        if (!admits(bounds, process)) {
+            return false;
+        } else if (around.filter(types::contains).isPresent()) {
+            return true;
+        } else if (around.filter(other -> admits(bounds, other)).isPresent()) {
+            return false;
+        }
+        return bounds.isEmpty() ? types.stream().anyMatch(holder::names) : isNamedBy(bounds);
+    }
+
+    /** Whether {@code P} is the algorithm or one of its own supertypes. */
+    boolean isNamedBy(List<Class<?>> bounds) {
+        return admits(bounds, process) && bounds.stream().anyMatch(types::contains);
+    }
+
+    private static boolean admits(List<Class<?>> bounds, Class<?> algorithm) {
+        return bounds.stream().allMatch(bound -> bound.isAssignableFrom(algorithm));
+    }
+
+    private Optional<Class<?>> algorithmAround(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                .filter(it -> types.contains(it) || RoundProcess.class.isAssignableFrom(it))
+                .findFirst();
+    }
+}
