@@ -59,6 +59,7 @@ class ChangingLiarsTest {
         static final class Claims implements Specification<MovingLiar> {
             @Override
             public void specify(Spec<MovingLiar> spec) {
+                spec.leaveOut(ChangingLiarsTest.class.getName() + ".assuming");
                 spec.assume(ValueFaults.atMostLiars(p -> 1));
                 spec.property("at most one is caught", g -> g.forAll(p -> p.caught.size() <= 1));
             }

@@ -74,6 +74,7 @@ public final class ExploredFixtures {
         public static final class Claims implements Specification<EndsWrongly> {
             @Override
             public void specify(Spec<EndsWrongly> spec) {
+                spec.leaveOut(Limited.Claims.class);
                 spec.invariant("stays zero", g -> g.forAll(p -> p.x == 0));
                 spec.termination("ends").then("set", g -> g.forAll(p -> p.x == 1));
             }

@@ -38,8 +38,10 @@ class NothingClaimedTest {
 
         assertThat(ran.out())
                 .contains("NOTHING CLAIMED  MajorityVote has no claims, so nothing was verified;"
-                        + " tutorial.MajorityVote$Claims has a method specify,"
-                        + " but does not implement Specification; add \"implements Specification<MajorityVote>\"\n");
+                        + " tutorial.MajorityVote.Claims.specify (MajorityVote.java:")
+                .contains(") has stated nothing; in a static class in MajorityVote that implements"
+                        + " Specification<MajorityVote>, either call it or leave it out with"
+                        + " spec.leaveOut(\"tutorial.MajorityVote.Claims.specify\")\n");
         assertThat(ran.exit()).isEqualTo(3);
     }
 
@@ -70,19 +72,19 @@ class NothingClaimedTest {
 
     @Tag("medium")
     @Test
-    void overridden_claims_are_named_and_others_are_deselected_only_by_the_user() throws IOException {
+    void claims_that_are_left_out_are_named_and_others_are_deselected_only_by_the_user() throws IOException {
         Javac.compiled(
                 folder,
                 "Toy",
-                stating("spec.property(\"no\", g -> false);")
+                stating("spec.leaveOut(Base.Old.class); spec.property(\"no\", g -> false);")
                         .replace(
                                 "/*ABOVE*/",
-                                "static class Old implements Specification<Toy> { public void specify(Spec<Toy> spec) {} }"));
+                                "static class Old implements Specification<Toy> { public void specify(Spec<Toy> spec) { spec.property(\"old\", g -> true); } }"));
 
         Ran ran = earshot("verify Toy --cases 20 --claim definedness --format json");
 
         assertThat(ran.out())
-                .contains("the inherited claims of Base$Old are overridden, and not checked", "\"deselected\"");
+                .contains("left out, and not checked: Base.Old.specify", "\"deselected\"");
         assertThat(ran.exit()).isZero();
     }
 
@@ -92,26 +94,26 @@ class NothingClaimedTest {
                 folder,
                 "Toy",
                 stating("spec.property(\"yes\", g -> true);") + "class Sub extends Toy { Sub(int k) { super(k); } }"
-                        + "class More implements Specification<Toy> { public void specify(Spec<Toy> spec) {} }");
+                        + "class More implements Specification<Toy> { public void specify(Spec<Toy> spec) { spec.property(\"old\", g -> true); } }");
 
         Ran ran = earshot("sample Sub -P k=1 --n 2 --rounds 20");
 
-        assertThat(ran.err()).contains("More is a specification that nothing uses");
+        assertThat(ran.err()).contains("spec.leaveOut(\"More.specify\")");
         assertThat(ran.exit()).isEqualTo(3);
     }
 
     @Tag("medium")
     @Test
-    void an_overridden_specify_is_noted_unless_it_is_called() throws IOException {
+    void an_overridden_specify_is_refused_unless_it_is_called() throws IOException {
         String source = stating("/*SUPER*/ spec.property(\"yes\", g -> true);")
                         .replace("class Claims", "class Claims extends Old")
-                + "class Old implements Specification<Toy> { public void specify(Spec<Toy> spec) {} }";
+                + "class Old implements Specification<Toy> { public void specify(Spec<Toy> spec) { spec.property(\"old\", g -> true); } }";
         Javac.compiled(folder, "Toy", source);
-        assertThat(earshot("simulate Toy -P k=1 --n 2").err()).contains("claims of Old are overridden");
-        assertThat(earshot("explore Toy -P k=1 --n 2").err()).contains("claims of Old are overridden");
+        assertThat(earshot("simulate Toy -P k=1 --n 2").err()).contains("spec.leaveOut(\"Old.specify\")");
+        assertThat(earshot("explore Toy -P k=1 --n 2").err()).contains("spec.leaveOut(\"Old.specify\")");
 
         Javac.compiled(folder, "Toy", source.replace("/*SUPER*/", "super.specify(spec);"));
-        assertThat(earshot("explore Toy -P k=1 --n 2").err()).doesNotContain("overridden");
+        assertThat(earshot("explore Toy -P k=1 --n 2").exit()).isZero();
     }
 
     @Test

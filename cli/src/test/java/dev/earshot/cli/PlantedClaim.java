@@ -114,6 +114,11 @@ record PlantedClaim(Kind kind, Place place, boolean isTrue) {
             this.slotOfOthers = slotOfOthers;
         }
 
+        /** Whether the class has one specification that can be made. */
+        boolean isLoaded() {
+            return this != SECOND && this != INNER && this != ABSTRACT;
+        }
+
         boolean isItself() {
             return this == ITSELF || this == ALSO_ITSELF;
         }

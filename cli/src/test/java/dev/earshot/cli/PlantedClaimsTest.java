@@ -248,13 +248,16 @@ class PlantedClaimsTest {
 
     private void assertFails(PlantedClaim planted, String mode) {
         Ran ran = ask(planted, mode);
-        String slip = planted.place().isItself() ? "specify itself" : "More";
+        String slip = planted.place().isItself() ? "Toy.specify" : "More";
         boolean isRight = switch (planted.place().fate) {
             case CHECKED ->
                 isOutOfScope(planted.kind(), mode)
                         ? ran.exit() < 3 && ran.out().contains("  not checked")
                         : ran.exit() == 1 || ran.exit() == 2;
-            case REFUSED -> ran.exit() == 3 && ran.err().contains(slip);
+            case REFUSED ->
+                mode.startsWith("replay") && planted.place().isLoaded()
+                        ? ran.exit() == 2 && ran.out().contains(slip)
+                        : ran.exit() == 3 && ran.err().contains(slip);
             case NOT_FOUND ->
                 ran.exit() == 3
                         && (mode.contains("--claim")

@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which files beside a source are compiled with it, although it does not use them. */
 class SiblingSourcesTest {
     private static final String HEAD = "package own; import dev.earshot.specs.*;\n";
-    private static final String BODY = " { public void specify(Spec<Still> spec) {} }";
-    private static final String UNUSED = "own.More is a specification that nothing uses";
+    private static final String FALSE = " s.property(\"no\", g -> false); ";
+    private static final String BODY = " { public void specify(Spec<Still> s) { s.property(\"no\", g -> false); } }";
+    private static final String UNUSED = "spec.leaveOut(\"own.More";
 
     private static final String SPECIFY = " void specify(Spec<P> s) { s.property(\"no\", g -> false); } ";
     private static final String GENERIC = " implements Specification<P> { public" + SPECIFY + "}";
@@ -53,13 +54,13 @@ class SiblingSourcesTest {
     @ValueSource(
             strings = {
                 HEAD + "class More implements dev.earshot.specs.Specification</* of */ own.Still>" + BODY,
-                HEAD + "class More implements Specification<@A Still> { public void specify(Spec<@A Still> spec) {} }"
+                HEAD + "class More implements Specification<@A Still> { public void specify(Spec<@A Still> s) {" + FALSE + "} }"
                         + " @java.lang.annotation.Target(java.lang.annotation.ElementType.TYPE_USE) @interface A {}",
                 HEAD
-                        + "class More implements Specification<\\u0053till> { public void specify(Spec<St\\u0069ll> s) {} }",
-                HEAD + "class More<P extends Still> implements Specification<P> { public void specify(Spec<P> s) {} }",
+                        + "class More implements Specification<\\u0053till> { public void specify(Spec<St\\u0069ll> s) {" + FALSE + "} }",
+                HEAD + "class More<P extends Still> implements Specification<P> { public void specify(Spec<P> s) {" + FALSE + "} }",
                 HEAD + "class More" + BODY,
-                HEAD + "class More implements Specification<Still> { public void specify(Spec<own.Still> spec) {}"
+                HEAD + "class More implements Specification<Still> { public void specify(Spec<own.Still> s) {" + FALSE + "}"
                         + " static class Still {} }",
                 "// \\u000a p\\u0061ckage /* ; */ own /* ; */; import dev.earshot.specs.*;"
                         + " class More implements Specification<Still>" + BODY
@@ -186,9 +187,38 @@ class SiblingSourcesTest {
     void a_class_that_has_the_process_as_another_type_argument_does_not_specify_it() throws IOException {
         String base = "abstract class Base<V, P>" + GENERIC;
         write("Still.java", text("Still", "1") + base + " class Other extends Base<Still, String> {}");
-        write("Broken.java", HEAD + "class Broken extends Base<Still, String> { Missing field; }");
-        write("Cycle.java", HEAD + "class Cycle<P> extends Cycle<Still> implements Comparable<Still> {}");
-
         assertExit(0, sample(folder, "Still.java"));
+
+        // only the compiler can tell what a supertype does with its arguments
+        write("Broken.java", HEAD + "class Broken extends Base<Still, String> { Missing field; }");
+        assertRefused("Broken.java:2: error: cannot find symbol", "Still.java");
+
+        write("Broken.java", HEAD + "class Broken extends Base<Still, String> {}");
+        write("Cycle.java", HEAD + "class Cycle<P> extends Cycle<Still> implements Comparable<Still> {}");
+        assertRefused("Cycle.java:2: error: cyclic inheritance", "Still.java");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_package_that_is_added_after_a_cached_compilation_is_searched() throws IOException {
+        write("own/Still.java", text("Still", "1"));
+        assertExit(0, sample(folder, "own/Still.java"));
+
+        write("far/off/More.java", "package far.off; import dev.earshot.specs.*; import own.Still; class More" + BODY);
+
+        assertRefused("spec.leaveOut(\"far.off.More.specify\")", "own/Still.java");
+    }
+
+    @Tag("medium")
+    @Test
+    void neither_another_project_nor_a_user_of_the_algorithm_need_compile() throws IOException {
+        write("own/Still.java", text("Still", "1"));
+        write("own/App.java", HEAD + "class App extends Missing { java.util.List<Still> all; }");
+        write("own/Both.java", HEAD + "class Both extends Sequence<Boolean, Boolean, Still, Missing> {}");
+        write("twin/More.java", "package twin; class More implements Specification<Still>" + BODY);
+        write("other/pom.xml", "");
+        write("other/More.java", "package other; class More implements Specification<own.Still>" + BODY);
+
+        assertExit(0, sample(folder, "own/Still.java"));
     }
 }

@@ -272,7 +272,7 @@ class SourceFilesTest {
 
         Ran ran = run("verify Still.java");
 
-        assertThat(ran.err()).contains("own.More is a specification that nothing uses");
+        assertThat(ran.err()).contains("own.More.specify (More.java:4) has stated nothing");
         assertExit(3, ran);
     }
 

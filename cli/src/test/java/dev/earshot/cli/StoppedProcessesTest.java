@@ -84,6 +84,7 @@ class StoppedProcessesTest {
         static final class Claims implements Specification<Counting> {
             @Override
             public void specify(Spec<Counting> spec) {
+                spec.leaveOut(Obedient.Claims.class);
                 spec.property("agreement", Consensus.agreement());
             }
         }
@@ -103,6 +104,7 @@ class StoppedProcessesTest {
         static final class Claims implements Specification<Faulty> {
             @Override
             public void specify(Spec<Faulty> spec) {
+                spec.leaveOut(Obedient.Claims.class);
                 spec.property("agreement", Consensus.agreement());
                 spec.property("small", g -> g.forAll(p -> p.output().orElse(0) < 9));
             }

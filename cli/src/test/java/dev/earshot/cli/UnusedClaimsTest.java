@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What counts as a use of a specification. Each case is a declaration, and after a bar a statement of the chosen claims. */
+/** Specifications that are objects: enum constants, singletons, records and their constants. Each case is a declaration, and after a bar a statement of the chosen claims. */
 @Tag("medium")
 class UnusedClaimsTest {
     private static final String TRUE = " s.property(\"yes\", g -> true); ";
@@ -45,7 +46,7 @@ class UnusedClaimsTest {
     }
 
     private static void assertUnused(String name, Ran ran) {
-        assertThat(ran.err()).contains(name + " is a specification that nothing uses");
+        assertThat(ran.err()).containsPattern("spec\\.leaveOut\\(\"[\\w.]*" + Pattern.quote(name) + "[.\"]");
         assertExit(3, ran);
     }
 
@@ -64,9 +65,10 @@ class UnusedClaimsTest {
                 "enum More implements Specification<Still> { ONE; static final StateClaim<Still> OK = g -> true;"
                         + SPECIFY + "}|spec.property(\"ok\", More.OK);",
                 "enum More implements Specification<Still> { ONE; static void addTo(Spec<Still> s) {" + TRUE + "}"
-                        + " public void specify(Spec<Still> s) { addTo(s);" + FALSE + "} }|More.addTo(spec);"
+                        + " public void specify(Spec<Still> s) { addTo(s);" + FALSE + "} }|More.addTo(spec);",
+                CLASS + "static class Tool { public static void main(String[] a) { new More(); } } }|"
             })
-    void a_specification_that_only_makes_itself_is_unused(String example) throws IOException {
+    void a_specification_that_has_not_run_is_unused(String example) throws IOException {
         assertUnused("own.More", withClass(example));
     }
 
@@ -84,12 +86,11 @@ class UnusedClaimsTest {
                 CLASS + "static class Maker implements java.util.function.Supplier<Specification<Still>> {"
                         + " public Specification<Still> get() { return new More(); } } }"
                         + "|java.util.function.Supplier<Specification<Still>> m = new More.Maker(); m.get().specify(spec);",
-                CLASS + "static class Tool { public static void main(String[] a) { new More(); } } }|",
                 CLASS + "static { Shelf.ALL.add(new More()); } static void load() {} }"
                         + " class Shelf { static final List<Specification<Still>> ALL = new ArrayList<>(); }"
                         + "|More.load(); Shelf.ALL.forEach(it -> it.specify(spec));"
             })
-    void one_whose_instance_other_code_can_get_or_run_is_used(String example) throws IOException {
+    void one_that_has_run_is_used_whoever_made_it(String example) throws IOException {
         assertExit(0, withClass(example));
     }
 
@@ -101,8 +102,8 @@ class UnusedClaimsTest {
                 "class Base<P> implements Specification<P> { public void specify(Spec<P> s) {" + TRUE + "} }"
                         + " class More extends Base<Still> {}|new Base<Still>().specify(spec);"
             })
-    void one_whose_claims_are_all_stated_is_accepted(String example) throws IOException {
-        assertExit(0, withClass(example));
+    void so_is_one_that_would_only_repeat_stated_claims(String example) throws IOException {
+        assertUnusedUntilLeftOut(example);
     }
 
     @ParameterizedTest
@@ -112,8 +113,13 @@ class UnusedClaimsTest {
                 SINGLETON + "static void check() { dev.earshot.specs.lockstep.Protocol.of(Still::new, ONE); } }"
                         + " class Kit { static void run() { More.check(); } }|"
             })
-    void one_that_may_be_checked_on_its_own_is_accepted(String example) throws IOException {
-        assertExit(0, withClass(example));
+    void so_is_one_that_may_be_checked_on_its_own(String example) throws IOException {
+        assertUnusedUntilLeftOut(example);
+    }
+
+    private void assertUnusedUntilLeftOut(String example) throws IOException {
+        assertUnused("own.More", withClass(example));
+        assertExit(0, withClass(example + " spec.leaveOut(More.class);"));
     }
 
     /** The chosen claims can be extended, and have a second constructor. */
@@ -132,13 +138,13 @@ class UnusedClaimsTest {
     }
 
     @Test
-    void a_constant_that_adds_to_the_chosen_claims_is_refused_with_the_lost_claim() throws IOException {
+    void a_constant_that_adds_to_the_chosen_claims_is_refused_with_both_ways() throws IOException {
         Ran ran = besideOpenClaims("static final Claims STRICT = new Claims() {"
                 + " public void specify(Spec<Still> s) { super.specify(s);" + FALSE + "} };");
 
         StillSource.assertRefused(
-                "some claims of Still would not be checked: own.Still.STRICT is a specification that nothing uses,"
-                        + " so its claim \"no\" is not stated; call it from own.Still$Claims, or move its claims there",
+                "some claims of Still would not be checked: own.Still.1.specify (Still.java:21) has stated nothing;"
+                        + " in own.Still.Claims, either call it or leave it out with spec.leaveOut(\"own.Still.1.specify\")",
                 ran);
     }
 
@@ -151,7 +157,7 @@ class UnusedClaimsTest {
         StillSource.write(
                 folder.resolve("far/Use.java"), "package far; public class Use { Object used = own.Still.MORE; }");
 
-        assertUnused("own.Still.MORE", StillSource.sample(folder, "own/Still.java", "--classpath", "far/Use.java"));
+        assertUnused("own.More", StillSource.sample(folder, "own/Still.java", "--classpath", "far/Use.java"));
     }
 
     @Test
@@ -159,7 +165,7 @@ class UnusedClaimsTest {
         String slow = "new Live(\"slow\", 2).specify(spec);";
 
         assertUnused(".more", sampled("static final Live more = new Live(\"fast\", 1);", slow, LIVE));
-        assertExit(0, sampled("static final Live more = new Live(\"same\", 2);", slow, LIVE));
+        assertUnused(".more", sampled("static final Live more = new Live(\"same\", 2);", slow, LIVE));
     }
 
     /** Each case is the type of a captured value, the stated value and another. */
@@ -174,7 +180,7 @@ class UnusedClaimsTest {
                 "Optional<Class<?>>|Optional.of(Side.class)|Optional.of(Box.class)",
                 "Ring|new Ring(1)|new Ring(2)"
             })
-    void under_another_name_a_claim_is_stated_only_with_the_same_values(String example) throws IOException {
+    void a_constant_that_nothing_reads_is_unused_whatever_its_values(String example) throws IOException {
         String[] parts = example.split("\\|", -1);
         String stated = "new With(\"first\", " + parts[1] + ").specify(spec);";
         String types = """
@@ -186,7 +192,7 @@ class UnusedClaimsTest {
                 }
                 """.formatted(parts[0]);
 
-        assertExit(0, sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
+        assertUnused(".more", sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
         assertUnused(
                 ".more", sampled("static final With more = new With(\"second\", " + parts[2] + ");", stated, types));
     }
@@ -205,7 +211,7 @@ class UnusedClaimsTest {
                 "new Lax() {}",
                 "g -> isInherited()"
             })
-    void only_the_fields_that_a_claim_reads_tell_it_from_another(String claim) throws IOException {
+    void and_whatever_fields_its_claim_reads(String claim) throws IOException {
         String stated = "new Mode(\"lemma\", 1, \"\").specify(spec);";
         String types = """
                 interface Moded { String mode(); default boolean isInherited() { return mode().isEmpty(); } }
@@ -217,7 +223,7 @@ class UnusedClaimsTest {
                 }
                 """.formatted(claim);
 
-        assertExit(0, sampled("static final Mode more = new Mode(\"fact\", 2, \"\");", stated, types));
+        assertUnused(".more", sampled("static final Mode more = new Mode(\"fact\", 2, \"\");", stated, types));
         assertUnused(".more", sampled("static final Mode more = new Mode(\"fact\", 2, \"strict\");", stated, types));
     }
 
@@ -234,25 +240,25 @@ class UnusedClaimsTest {
     }
 
     @Test
-    void a_claim_may_read_its_own_name() throws IOException {
-        assertExit(0, besideCheck("new Check(\"again\", 1)"));
+    void and_if_its_claim_reads_its_own_name() throws IOException {
+        assertUnused(".more", besideCheck("new Check(\"again\", 1)"));
         assertUnused(".more", besideCheck("new Check(\"again\", 0)"));
     }
 
     @Test
-    void a_subclass_has_another_claim_only_if_it_overrides_what_the_claim_calls() throws IOException {
-        assertExit(0, besideCheck("new Check(\"again\", 1) {}"));
-        assertExit(0, besideCheck("new Check(\"again\", 1) { public String toString() { return name; } }"));
+    void and_whatever_its_class_overrides() throws IOException {
+        assertUnused(".more", besideCheck("new Check(\"again\", 1) {}"));
+        assertUnused(".more", besideCheck("new Check(\"again\", 1) { public String toString() { return name; } }"));
         assertUnused(".more", besideCheck("new Check(\"again\", 1) { boolean allows(int x) { return x < k; } }"));
     }
 
     @Test
-    void a_claim_that_is_stated_for_one_round_does_not_cover_all_rounds() throws IOException {
+    void and_in_whatever_rounds_its_claim_holds() throws IOException {
         String shared =
                 "static final StateClaim<Still> OK = g -> true; static final Part more = s -> s.invariant(\"b\", OK)";
 
         assertUnused(".more", withMember(shared + ";|spec.invariant(\"a\", OK).after(Stay.class);"));
-        assertExit(0, withMember(shared + ".after(Stay.class);|spec.invariant(\"a\", OK).after(Stay.class);"));
+        assertUnused(".more", withMember(shared + ".after(Stay.class);|spec.invariant(\"a\", OK).after(Stay.class);"));
     }
 
     @Test
@@ -269,7 +275,7 @@ class UnusedClaimsTest {
     }
 
     @Test
-    void a_field_that_only_selects_claims_does_not_tell_them_apart() throws IOException {
+    void so_is_a_constant_with_fewer_claims() throws IOException {
         Ran ran = sampled("static final Kit fewer = new Kit(false);", "new Kit(true).specify(spec);", """
                 record Kit(boolean all) implements Specification<Still> {
                     boolean isSane() { return true; }
@@ -280,11 +286,11 @@ class UnusedClaimsTest {
                 }
                 """);
 
-        assertExit(0, ran);
+        assertUnused(".fewer", ran);
     }
 
     @Test
-    void nor_does_one_that_the_selected_claim_reads() throws IOException {
+    void so_is_one_with_fewer_claims_that_read_its_field() throws IOException {
         Ran ran = sampled("static final Kit fewer = new Kit(0);", "new Kit(1).specify(spec);", """
                 record Kit(int most) implements Specification<Still> {
                     boolean isSane() { return true; }
@@ -295,12 +301,12 @@ class UnusedClaimsTest {
                 }
                 """);
 
-        assertExit(0, ran);
+        assertUnused(".fewer", ran);
     }
 
     @Test
     void an_unused_class_cannot_switch_a_claim_off_for_later_settings() throws IOException {
-        sampled("", "new Few().specify(spec);", """
+        sampled("", "new Few().specify(spec); spec.leaveOut(Lenient.class);", """
                 class Few implements Specification<Still> {
                     static final Set<String> SKIPPED = new HashSet<>();
                     public void specify(Spec<Still> s) {
@@ -336,7 +342,7 @@ class UnusedClaimsTest {
         String[] parts = example.split("\\|", -1);
         return sampled(
                 parts[0],
-                parts[1],
+                "spec.leaveOut(Bound.class); spec.leaveOut(Extra.class); " + parts[1],
                 "interface Part extends Specification<Still> {} abstract class Base<V, P extends RoundProcess<?, ?>>"
                         + " implements Specification<P> { public void specify(Spec<P> s) {" + TRUE + "} }"
                         + BOUND + " final class Extra extends Base<String, Still> { boolean isStrict;"
@@ -358,6 +364,14 @@ class UnusedClaimsTest {
                 "static final Bound more = new Bound(\"other\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static final Specification<? super Still> more = (Specification<Still>) s -> {" + FALSE + "};|",
                 "static final Base<String, Still> more = new Base<>() {};|",
+                "static final Part more = s -> s.invariant(\"x is 1\", g -> g.forAll(p -> p.x == 1));|",
+                "static final Extra more = new Extra();|new Extra().specify(spec);",
+                "public static Extra more() { return new Extra(); }"
+                        + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",
+                "static final Bound more = new Bound(\"other\", 1);|new Bound(\"low\", 1).specify(spec);",
+                "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
+                "static Part more() { throw new IllegalStateException(); }|",
+                "static final Part more = s -> { throw new Error(\"not written yet\"); };|",
                 "static class Kit { static Part more() { return s -> {" + FALSE + "}; } }|"
             })
     void a_member_of_a_subtype_of_specification_must_be_used(String example) throws IOException {
@@ -368,15 +382,7 @@ class UnusedClaimsTest {
     @ValueSource(
             strings = {
                 "static final Part more = s -> {" + TRUE + "};|more.specify(spec);",
-                "static final Part more = s -> s.invariant(\"x is 1\", g -> g.forAll(p -> p.x == 1));|",
-                "static final Extra more = new Extra();|new Extra().specify(spec);",
-                "public static Extra more() { return new Extra(); }"
-                        + "|for (Specification<Still> it : List.<Specification<Still>>of(new Extra())) it.specify(spec);",
-                "static final Bound more = new Bound(\"other\", 1);|new Bound(\"low\", 1).specify(spec);",
-                "static final Bound more = new Bound(\"low\", 0);|new Bound(\"low\", 1).specify(spec);",
                 "static Bound more(int k) { return new Bound(\"low\", k); }|new Bound(\"low\", 1).specify(spec);",
-                "static Part more() { throw new IllegalStateException(); }|",
-                "static final Part more = s -> { throw new Error(\"not written yet\"); };|",
                 "static final Base<Still, Other> more = new Base<>() {};|",
                 "static final Claims CLAIMS = new Claims();|",
                 "static class Kit { enum More implements Specification<Still> { A, B;" + SPECIFY + "} }"

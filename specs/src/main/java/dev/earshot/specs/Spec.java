@@ -402,6 +402,21 @@ public final class Spec<P> {
         }
     }
 
+    /**
+     * States all that another specification states, which may be that of a superclass.
+     *
+     * <pre>{@code
+     * spec.include(new Vote.Claims());
+     * }</pre>
+     *
+     * @since 0.10.0
+     */
+    @SuppressWarnings("unchecked")
+    public void include(Specification<? super P> other) {
+        // its claims only read processes, and each P is one of those that it expects
+        ((Specification<P>) other).specify(this);
+    }
+
     private <T> void include(List<T> stated, Function<T, String> name, Predicate<String> wanted, List<T> into) {
         for (T each : stated) {
             if (wanted.test(name.apply(each))) {

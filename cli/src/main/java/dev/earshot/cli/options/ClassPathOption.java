@@ -85,6 +85,11 @@ public final class ClassPathOption {
         }
     }
 
+    /** Whether the command merges shards, as only such a command is {@linkplain #useOnlyGivenSources restricted}. */
+    boolean isOfMerge() {
+        return !addsSources;
+    }
+
     /** Compiles no source that the option does not name, so that a shard cannot choose which code is loaded. */
     public void useOnlyGivenSources() {
         addsSources = false;

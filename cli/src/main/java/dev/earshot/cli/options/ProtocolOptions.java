@@ -3,6 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +30,9 @@ public final class ProtocolOptions {
      */
     public Protocol<?> load(Console console, int n) {
         Class<?> type = Protocols.find(name, classPath.get(console, name));
-        Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
+        Map<String, Integer> values = parameters.values(type, n);
+        // stored runs open whatever claims are missing
+        Protocol<?> protocol = classPath.isOfMerge() ? Protocols.load(type, values, n) : Protocols.make(type, values, n);
         Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;

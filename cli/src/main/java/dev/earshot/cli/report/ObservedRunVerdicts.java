@@ -45,7 +45,7 @@ public final class ObservedRunVerdicts {
                 account.record(claim.name(), ClaimStatus.NOT_CHECKED, "no run was seen to get that far");
             }
         }
-        // only a stored run gets here with unchecked claims beside stated ones
+        // only stored runs get here with unchecked claims beside stated ones
         if (UncheckedClaims.problem(protocol).isEmpty()) {
             account.allowNoClaims();
         } else if (!account.claimsNothing()) {

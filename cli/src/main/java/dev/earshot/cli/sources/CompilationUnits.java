@@ -3,13 +3,13 @@ package dev.earshot.cli.sources;
 import dev.earshot.cli.sources.SourceOutline.Extension;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -84,22 +84,21 @@ final class CompilationUnits {
         return subjects;
     }
 
-    /** The class that a file means by a simple name: its own, one named like its file, or any other that it can see. */
-    private Optional<Declared> resolve(String name, SourceFile user) {
+    /** The classes that a file may mean by a simple name: its own, else one named like its file, else any that it sees. */
+    private List<Declared> resolve(String name, SourceFile user) {
         if (outline(user).declares(name)) {
-            return Optional.of(new Declared(name, user));
+            return List.of(new Declared(name, user));
         }
         List<SourceFile> visible = Stream.concat(sources.named().stream(), others.stream())
-                .filter(file -> canSee(user, file) && file.unescapedText().contains(name))
+                .filter(file -> file.unescapedText().contains(name) && canSee(user, file))
                 .toList();
-        return Stream.concat(
-                        visible.stream().filter(file -> file.simpleName().equals(name)),
-                        visible.stream()
-                                .filter(file -> mayDeclare(file, name)
-                                        && outline(file).declares(name)
-                                        && namesClassOf(user, file)))
-                .findFirst()
-                .map(file -> new Declared(name, file));
+        boolean hasFile = visible.stream().anyMatch(file -> file.simpleName().equals(name));
+        return visible.stream()
+                .filter(file -> hasFile
+                        ? file.simpleName().equals(name)
+                        : mayDeclare(file, name) && outline(file).declares(name) && namesClassOf(user, file))
+                .map(file -> new Declared(name, file))
+                .toList();
     }
 
     private static boolean mayDeclare(SourceFile file, String name) {
@@ -122,17 +121,21 @@ final class CompilationUnits {
         return others.stream()
                 .filter(file -> file.unescapedText().contains(type.name()) && canSee(file, type.home()))
                 .filter(file -> namesClassOf(file, type.home()))
-                .filter(file -> outline(file).topLevel().stream()
-                        .noneMatch(name -> file.packageName().equals(type.home().packageName())
-                                && outline(type.home()).topLevel().contains(name)));
+                .filter(file -> !isCopy(file, type.home()));
+    }
+
+    private boolean isCopy(SourceFile file, SourceFile other) {
+        return file.packageName().equals(other.packageName())
+                && !Collections.disjoint(outline(file).topLevel(), outline(other).topLevel());
     }
 
     /** Whether it gives the class to {@code Spec}, to {@code Specification}, or to a generic type that may specify it. */
     private boolean specifies(SourceFile file, String subject) {
         SourceOutline outline = outline(file);
+        Pattern claims = Pattern.compile("(?:Specification|[(,][\\w.]*Spec)<" + Pattern.quote(subject) + ">");
         if (outline.hasErrors()
                 && !outline.declares(subject)
-                && file.unescapedText().replaceAll("\\s", "").matches("(?s).*Spec(ification)?<\\Q" + subject + "\\E>.*")) {
+                && claims.matcher(file.unescapedText().replaceAll("\\s", "")).find()) {
             // a syntax error or a stray byte can hide claims from the parser; compiling the file shows that error
             return true;
         }
@@ -189,6 +192,7 @@ final class CompilationUnits {
                     .flatMap(it -> resolve(it.supertypeName(), file).stream())
                     .map(Declared::home)
                     .filter(home -> !outline(home).topLevel().equals(Set.of(home.simpleName())))
+                    .filter(home -> units.values().stream().noneMatch(unit -> isCopy(home, unit)))
                     .forEach(this::add);
         }
     }

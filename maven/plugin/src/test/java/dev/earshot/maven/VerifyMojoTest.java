@@ -126,6 +126,17 @@ class VerifyMojoTest {
     }
 
     @Test
+    void claims_that_would_not_be_checked_fail_the_build() throws Exception {
+        VerifyMojo mojo = compiled(
+                FAMILY + "class More { static void more(Spec<Plain.Mixed> s) { s.property(\"no\", g -> false); } }");
+        mojo.protocols = List.of("Plain$Mixed");
+
+        assertThatThrownBy(mojo::execute)
+                .hasMessageStartingWith("nothing was verified: error: some claims of Mixed would not be checked: More.more")
+                .hasMessageEndingWith("either call it or leave it out with spec.leaveOut(\"More.more\")");
+    }
+
+    @Test
     void a_mistyped_format_or_protocol_is_named() throws Exception {
         VerifyMojo mojo = mojo();
         mojo.protocols = List.of("LastVotin");

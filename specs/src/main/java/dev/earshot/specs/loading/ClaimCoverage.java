@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Applies the rule that every method that takes an algorithm's {@code Spec} has stated something, or is {@linkplain
  * Spec#leaveOut(String) left out by name}.
  *
- * @param problems for each class with code that breaks the rule, that code and what to do
+ * @param problems for each algorithm with code that breaks the rule, that code and what to do
  * @param leftOut the names of the code that has stated nothing and is left out, in order
  */
 public record ClaimCoverage(List<String> problems, List<String> leftOut) {
@@ -95,9 +95,22 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(" and "));
-        boolean isOne = shown.size() == 1;
-        return String.join(", ", shown) + (isOne ? " has" : " have") + " stated nothing; " + home(process) + ", call "
-                + (isOne ? "it" : "them") + ", or leave " + (isOne ? "it" : "them") + " out with " + statements;
+        String them = shown.size() == 1 ? "it" : "them";
+        return String.join(", ", shown) + (shown.size() == 1 ? " has" : " have") + " stated nothing; " + home(process)
+                + ", either call " + them + example(process, unchecked) + " or leave " + them + " out with "
+                + statements;
+    }
+
+    /** A subclass cannot pass its {@code Spec} to the {@code specify} of a superclass's claims without a cast. */
+    private static String example(Class<?> process, List<ClaimSource> unchecked) {
+        return SpecificationLookup.all(process).stream()
+                .filter(inherited -> unchecked.stream()
+                        .flatMap(it -> it.method().stream())
+                        .anyMatch(it -> it.type() == inherited && it.name().equals("specify")))
+                .filter(inherited -> !SpecificationLookup.of(process).equals(Optional.of(inherited)))
+                .findFirst()
+                .map(it -> ", as in spec.include(new " + ClaimSource.nameOf(it.getName()) + "()),")
+                .orElse("");
     }
 
     /** Where the author has to act. */
@@ -107,7 +120,7 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
         return SpecificationLookup.of(process)
                 .map(chosen -> chosen.getDeclaringClass() == process
                         ? "in " + ClaimSource.nameOf(chosen.getName())
-                        : nested + " and calls " + ClaimSource.nameOf(chosen.getName()))
+                        : nested + " and includes " + ClaimSource.nameOf(chosen.getName()))
                 .orElse(nested);
     }
 

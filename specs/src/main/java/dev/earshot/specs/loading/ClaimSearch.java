@@ -30,15 +30,16 @@ final class ClaimSearch {
     };
 
     private final ClassLoader loader;
-    private final ClaimSubject subject;
     private final Map<String, Optional<CompiledClass>> files = new ConcurrentHashMap<>();
     private final Map<String, CompiledClass> searched = new TreeMap<>();
     private final List<ClaimSource> sources = new ArrayList<>();
 
     private ClaimSearch(Class<?> process) {
         this.loader = process.getClassLoader();
-        this.subject = new ClaimSubject(process);
-        collect();
+        collect(new ClaimSubject(process, List.of()));
+        ClaimSubject subject = new ClaimSubject(
+                process,
+                searched.values().stream().flatMap(it -> it.type().stream()).toList());
         UnreadSpecifications unread = new UnreadSpecifications(
                 subject, SpecificationLookup.of(process).stream().toList(), searched.values());
         searched.values().forEach(each -> sources.addAll(new SpecMethods(subject, each, this::fileOf).find()));
@@ -58,8 +59,8 @@ final class ClaimSearch {
         return sources;
     }
 
-    /** Reads the classes that name the algorithm, or name a specification of it. */
-    private void collect() {
+    /** Reads the classes that name the algorithm, or a specification of it, or an interface around one. */
+    private void collect(ClaimSubject subject) {
         Set<Path> places = new LinkedHashSet<>();
         for (Class<?> type : subject.types()) {
             Stream.of(type.getNestMembers()).map(Class::getName).forEach(this::add);
@@ -76,8 +77,13 @@ final class ClaimSearch {
             known.addAll(open);
             MentioningClasses.in(places, open).forEach(this::add);
             open = searched.values().stream()
-                    .filter(this::isSpecification)
-                    .map(CompiledClass::name)
+                    .flatMap(it -> it.type().stream())
+                    .filter(type -> Specification.class.isAssignableFrom(type)
+                            && SpecMethods.orElse(() -> subject.isNamedBy(TypeBindings.subjectOf(type)), false))
+                    .flatMap(type -> Stream.concat(
+                            Stream.of(type),
+                            Stream.ofNullable(type.getEnclosingClass()).filter(Class::isInterface)))
+                    .map(Class::getName)
                     .filter(name -> known.stream().noneMatch(name::contains))
                     .toList();
         }
@@ -85,14 +91,6 @@ final class ClaimSearch {
 
     private void add(String name) {
         fileOf(name).filter(it -> !it.isLeftOver()).ifPresent(it -> searched.put(name, it));
-    }
-
-    private boolean isSpecification(CompiledClass candidate) {
-        return candidate
-                .type()
-                .filter(Specification.class::isAssignableFrom)
-                .filter(type -> SpecMethods.orElse(() -> subject.isNamedBy(TypeBindings.subjectOf(type)), false))
-                .isPresent();
     }
 
     private Optional<CompiledClass> fileOf(String name) {
@@ -103,12 +101,13 @@ final class ClaimSearch {
         return fileOf(type.getName());
     }
 
-    /** The methods that have certainly run if this one has. */
+    /** The methods that have certainly got the {@code Spec} of this one, if it has run. */
     Stream<MethodId> certainlyCalledBy(MethodId caller) {
         if (caller.type().getClassLoader() == null) {
             return Stream.empty();
         }
         return fileOf(caller.type()).stream()
+                .filter(file -> !file.makesSpec())
                 .flatMap(file -> file.methods().stream())
                 .filter(it -> it.name().equals(caller.name()) && it.descriptor().equals(caller.descriptor()))
                 .flatMap(it -> it.certainCalls().stream())

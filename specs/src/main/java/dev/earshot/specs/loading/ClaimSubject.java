@@ -12,9 +12,13 @@ import java.util.stream.Stream;
 final class ClaimSubject {
     private final Class<?> process;
     private final Set<Class<?>> types;
+    private final List<Class<?>> algorithms;
 
-    ClaimSubject(Class<?> process) {
+    /** @param neighbours classes that name it, among which are the algorithms with which it shares supertypes */
+    ClaimSubject(Class<?> process, List<Class<?>> neighbours) {
         this.process = process;
+        this.algorithms =
+                neighbours.stream().filter(RoundProcess.class::isAssignableFrom).toList();
         this.types = SpecificationLookup.hierarchy(process);
         types.remove(Sequence.class);
     }
@@ -37,7 +41,7 @@ final class ClaimSubject {
             return false;
         } else if (around.filter(types::contains).isPresent()) {
             return true;
-        } else if (around.filter(other -> admits(bounds, other)).isPresent()) {
+        } else if (around.stream().flatMap(this::algorithmsOf).anyMatch(other -> admits(bounds, other))) {
             return false;
         }
         return bounds.isEmpty() ? types.stream().anyMatch(holder::names) : isNamedBy(bounds);
@@ -54,7 +58,14 @@ final class ClaimSubject {
 
     private Optional<Class<?>> algorithmAround(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
-                .filter(it -> types.contains(it) || RoundProcess.class.isAssignableFrom(it))
+                .filter(it -> types.contains(it) || algorithmsOf(it).findAny().isPresent())
                 .findFirst();
+    }
+
+    /** The class itself if it is an algorithm, and for an interface the algorithms that implement it. */
+    private Stream<Class<?>> algorithmsOf(Class<?> type) {
+        return RoundProcess.class.isAssignableFrom(type)
+                ? Stream.of(type)
+                : algorithms.stream().filter(type::isAssignableFrom);
     }
 }

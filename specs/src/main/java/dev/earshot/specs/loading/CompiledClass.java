@@ -1,6 +1,7 @@
 package dev.earshot.specs.loading;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Spec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
@@ -50,6 +51,13 @@ record CompiledClass(
 
     boolean names(Class<?> other) {
         return used.contains(other.getName().replace('.', '/'));
+    }
+
+    /** Whether it constructs a {@code Spec}, so that the one in its fields and calls need not be the algorithm's. */
+    boolean makesSpec() {
+        return methods.stream()
+                .flatMap(method -> method.all(MethodCode.Kind.CALL))
+                .anyMatch(call -> call.member().owner().equals(Spec.class.getName()));
     }
 
     /** Whether an earlier compilation has left it: the class around it does not know it. */

@@ -155,6 +155,15 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
         return (at + 4) & ~3;
     }
 
+    private static int farthestCase(ByteBuffer bytes, int at) {
+        int step = Byte.toUnsignedInt(bytes.get(at)) == TABLESWITCH ? 4 : 8;
+        int farthest = bytes.getInt(tableOf(at));
+        for (int entry = tableOf(at) + 12; entry < at + length(bytes, at); entry += step) {
+            farthest = Math.max(farthest, bytes.getInt(entry));
+        }
+        return farthest;
+    }
+
     private static Instruction decode(ByteBuffer bytes, int at, ConstantPool pool) throws IOException {
         int opcode = Byte.toUnsignedInt(bytes.get(at));
         if (opcode >= ALOAD_0 && opcode < ALOAD_0 + 4) {
@@ -167,7 +176,7 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
         return switch (opcode) {
             case ALOAD -> plain(at, Kind.LOAD, Byte.toUnsignedInt(bytes.get(at + 1)));
             case GOTO_W -> plain(at, Kind.JUMP, at + bytes.getInt(at + 1));
-            case TABLESWITCH, LOOKUPSWITCH -> plain(at, Kind.JUMP, bytes.limit());
+            case TABLESWITCH, LOOKUPSWITCH -> plain(at, Kind.JUMP, at + farthestCase(bytes, at));
             case GETSTATIC, GETFIELD -> naming(at, Kind.READ, pool.member(bytes.getChar(at + 1)));
             case PUTSTATIC, PUTFIELD -> naming(at, Kind.WRITE, pool.member(bytes.getChar(at + 1)));
             case INVOKESTATIC, INVOKESPECIAL -> naming(at, Kind.CALL, pool.member(bytes.getChar(at + 1)));

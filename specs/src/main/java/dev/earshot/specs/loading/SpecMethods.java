@@ -43,7 +43,7 @@ final class SpecMethods {
     List<ClaimSource> find() {
         List<ClaimSource> found = new ArrayList<>();
         for (MethodCode method : holder.methods()) {
-            if (!method.isSynthetic() && canState(method) && subject.owns(subjectOf(method), holder)) {
+            if (!method.isSynthetic() && canState(holder, method) && subject.owns(subjectOf(method), holder)) {
                 found.add(source(holder, method, ClaimSource.nameOf(holder.name(), method.name())));
             }
             if (!method.name().equals("$deserializeLambda$")) {
@@ -55,7 +55,7 @@ final class SpecMethods {
     }
 
     /** Whether it does more with a {@code Spec}, from a parameter or a field, than to read it or to store it. */
-    private static boolean canState(MethodCode method) {
+    private static boolean canState(CompiledClass owner, MethodCode method) {
         List<String> parameters = method.parameters();
         List<Integer> variables = IntStream.range(0, parameters.size())
                 .filter(i -> parameters.get(i).equals(SPEC))
@@ -64,7 +64,7 @@ final class SpecMethods {
         List<Instruction> code = method.code();
         return IntStream.range(1, code.size()).anyMatch(i -> {
             Instruction it = code.get(i - 1);
-            boolean isSpec = it.kind() == Kind.LOAD ? variables.contains(it.operand()) : readsSpec(it);
+            boolean isSpec = it.kind() == Kind.LOAD ? variables.contains(it.operand()) : readsSpec(it) && !owner.makesSpec();
             return isSpec && !isHarmless(code.get(i));
         });
     }
@@ -84,19 +84,11 @@ final class SpecMethods {
 
     /** The {@code P} of its {@code Spec}; if that is raw, the {@code P} of the class. */
     private List<Class<?>> subjectOf(MethodCode method) {
-        return orElse(
-                () -> Stream.of(
-                                holder.reflected(method).stream().flatMap(it -> Stream.of(it.getGenericParameterTypes())),
-                                method.code().stream()
-                                        .filter(SpecMethods::readsSpec)
-                                        .flatMap(it -> typeOf(it.member()).stream()))
-                        .flatMap(types -> types)
-                        .filter(SpecMethods::isGenericSpec)
-                        .findFirst()
-                        .or(holder::type)
-                        .map(TypeBindings::subjectOf)
-                        .orElse(List.of()),
-                List.of());
+        Stream<Member> fields = method.code().stream().filter(SpecMethods::readsSpec).map(Instruction::member);
+        return subjectAmong(() -> Stream.concat(
+                Stream.concat(parametersOf(method), fields.flatMap(it -> typeOf(it).stream()))
+                        .filter(SpecMethods::isGenericSpec),
+                holder.type().stream()));
     }
 
     private static boolean isGenericSpec(Type type) {
@@ -121,16 +113,17 @@ final class SpecMethods {
     private Optional<ClaimSource> lambda(MethodCode maker, Instruction site) {
         Optional<MethodCode> body = holder.methods().stream()
                 .filter(it -> it.isSynthetic() && site.member().owner().equals(holder.name()) && it.is(site.member()))
-                .filter(it -> !site.captured().contains(SPEC) && it.parameters().contains(SPEC) && canState(it))
+                .filter(it -> !site.captured().contains(SPEC) && it.parameters().contains(SPEC) && canState(holder, it))
                 .findFirst();
         if (body.isEmpty()) {
             return Optional.empty();
         }
         Optional<Member> field = maker.nextWrite(site);
         MethodCode outer = outermost(maker);
-        List<Class<?>> bounds = orElse(() -> declaredSubject(field, outer), List.of());
-        // it is an argument of Protocol.of or withClaims, and so the specification of another protocol
-        boolean isGiven = bounds.isEmpty() && holder.used().contains(PROTOCOL);
+        List<Class<?>> kept = subjectAmong(() -> Stream.concat(field.flatMap(this::typeOf).stream(), resultOf(outer)));
+        // such a lambda is an argument of Protocol.of or withClaims, and so the specification of another protocol
+        boolean isGiven = kept.isEmpty() && holder.used().contains(PROTOCOL);
+        List<Class<?>> bounds = kept.isEmpty() ? subjectAmong(() -> parametersOf(outer)) : kept;
         String name = field.filter(any -> outer.name().startsWith("<"))
                 .map(Member::name)
                 .orElse(outer.name());
@@ -138,16 +131,24 @@ final class SpecMethods {
                 .map(it -> source(holder, it, ClaimSource.nameOf(holder.name(), name)));
     }
 
-    private List<Class<?>> declaredSubject(Optional<Member> field, MethodCode maker) {
-        Stream<Type> ofMethod = holder.reflected(maker).stream()
-                .flatMap(it -> Stream.concat(
-                        it instanceof Method method ? Stream.of(method.getGenericReturnType()) : Stream.empty(),
-                        Stream.of(it.getGenericParameterTypes())));
-        return Stream.concat(field.flatMap(this::typeOf).stream(), ofMethod)
-                .map(TypeBindings::subjectWithin)
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+    private Stream<Type> parametersOf(MethodCode method) {
+        return holder.reflected(method).stream().flatMap(it -> Stream.of(it.getGenericParameterTypes()));
+    }
+
+    private Stream<Type> resultOf(MethodCode method) {
+        return holder.reflected(method).stream()
+                .flatMap(it -> it instanceof Method known ? Stream.of(known.getGenericReturnType()) : Stream.empty());
+    }
+
+    /** The {@code P} of the first type that has one; none if reflection fails. */
+    private static List<Class<?>> subjectAmong(Supplier<Stream<Type>> types) {
+        return orElse(
+                () -> types.get()
+                        .map(TypeBindings::subjectWithin)
+                        .filter(it -> !it.isEmpty())
+                        .findFirst()
+                        .orElse(List.of()),
+                List.of());
     }
 
     /** The method in whose text a lambda stands. */
@@ -208,7 +209,7 @@ final class SpecMethods {
         Member member = new Member("", method.getName(), CompiledClass.descriptorOf(method));
         files.apply(method.getDeclaringClass())
                 .ifPresent(base -> base.methods().stream()
-                        .filter(it -> it.is(member) && canState(it))
+                        .filter(it -> it.is(member) && canState(base, it))
                         .forEach(it -> found.add(source(base, it, names))));
     }
 

@@ -140,8 +140,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
     /**
      * Makes the runs, up to the first one in which a claim is false.
      *
-     * @throws dev.earshot.specs.ProtocolException if no heard-of sets are found for a round, or the code of a claim
-     *     threw
+     * @throws dev.earshot.specs.ProtocolException if no heard-of sets are found for a round, the code of a claim
+     *     threw, or some claims of the algorithm would not be checked
      * @throws IllegalArgumentException if inputs of the algorithm's type cannot be generated
      */
     public Sample sample() {
@@ -157,6 +157,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same; the observer sees each run at the start of each round, and must not change it. */
     public Sample sample(IntPredicate progress, Consumer<Lockstep<P>> observer) {
+        UncheckedClaims.refuse(protocol);
         return sample(0, false, progress, observer, run -> {});
     }
 
@@ -234,7 +235,6 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             IntPredicate progress,
             Consumer<Lockstep<P>> observer,
             Consumer<SampledRun<P>> ended) {
-        UncheckedClaims.refuse(protocol);
         List<Object> domain = domain();
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());

@@ -149,6 +149,7 @@ class MiniaturesTest {
         static final class Claims implements Specification<Stated> {
             @Override
             public void specify(Spec<Stated> spec) {
+                spec.leaveOut(Guarded.Claims.class);
                 for (int i = 3; i != limit(); i++) {
                     spec.property("claim " + i, g -> g.n() > 0);
                 }

@@ -275,6 +275,7 @@ final class Thresholds {
         static final class Claims implements Specification<InClaim> {
             @Override
             public void specify(Spec<InClaim> spec) {
+                spec.leaveOut(Base.Claims.class);
                 int limit = Limits.SUM;
                 spec.invariant("never bad", g -> g.forAll(p -> !p.bad));
                 spec.property("positive", g -> g.n() < limit || g.forAll(p -> !p.bad || p.isPositive()));

@@ -97,7 +97,8 @@ class ParametersTest {
     void claims_of_an_interface_that_lose_to_those_of_a_superclass_are_refused() {
         assertThatThrownBy(() -> Earshot.verify(verifier::verify, Both.class))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("some claims of Both would not be checked: " + Idle.Never.class.getName()
-                        + " is hidden by another Specification; give Both one of its own that calls both");
+                .hasMessageStartingWith("some claims of Both would not be checked: " + Idle.Never.class.getCanonicalName()
+                        + ".specify (ParametersTest.java:71) has stated nothing; in a static class in Both that implements"
+                        + " Specification<Both> and includes " + Quorum.Claims.class.getCanonicalName() + ", either call it");
     }
 }

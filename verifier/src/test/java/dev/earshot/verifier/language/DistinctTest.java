@@ -230,6 +230,7 @@ class DistinctTest {
         static final class Claims implements Specification<Greatest> {
             @Override
             public void specify(Spec<Greatest> spec) {
+                spec.leaveOut(DistinctTest.class.getName() + ".twoRounds");
                 spec.constrain("k is positive", p -> p.k >= 1);
                 spec.invariant("none decides at the start", g -> g.round() > 0 || g.none(p -> p.decided()));
                 spec.invariant("k", Consensus.atMost(p -> p.k));

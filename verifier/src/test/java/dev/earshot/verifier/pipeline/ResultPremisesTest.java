@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.PairClaim;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
@@ -101,7 +102,7 @@ class ResultPremisesTest {
         assertThat(report.exitCode()).isZero();
     }
 
-    private static void claimConsensus(Spec<Echo> spec) {
+    private static <P extends RoundProcess<?, ?>> void claimConsensus(Spec<P> spec) {
         spec.property("agreement", Consensus.agreement());
         spec.step("stays", Consensus.irrevocability());
     }

@@ -528,6 +528,7 @@ class ResultVerdictsTest {
         static final class Claims implements Specification<Shopper> {
             @Override
             public void specify(Spec<Shopper> spec) {
+                spec.leaveOut(ResultVerdictsTest.class.getName() + ".claimLimit");
                 spec.invariant("the price is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
                 spec.property("agreement", Consensus.agreement());
                 spec.step("irrevocability", Consensus.irrevocability());

@@ -129,6 +129,7 @@ public class LongestLog extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<Shortest> {
             @Override
             public void specify(Spec<Shortest> spec) {
+                spec.leaveOut(LongestLog.Claims.class);
                 claim(spec);
             }
         }

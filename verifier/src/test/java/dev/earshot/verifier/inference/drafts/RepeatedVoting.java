@@ -114,6 +114,7 @@ public class RepeatedVoting extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<AnyInstance> {
             @Override
             public void specify(Spec<AnyInstance> spec) {
+                spec.leaveOut(RepeatedVoting.Claims.class);
                 claim(spec);
             }
         }

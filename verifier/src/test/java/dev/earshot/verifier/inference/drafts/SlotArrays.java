@@ -138,6 +138,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<Five> {
             @Override
             public void specify(Spec<Five> spec) {
+                spec.leaveOut(SlotArrays.Claims.class);
                 claim(spec);
             }
         }
@@ -153,6 +154,7 @@ public class SlotArrays extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<OldestVote> {
             @Override
             public void specify(Spec<OldestVote> spec) {
+                spec.leaveOut(SlotArrays.Claims.class);
                 claim(spec);
             }
         }

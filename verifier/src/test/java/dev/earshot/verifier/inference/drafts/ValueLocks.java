@@ -111,6 +111,7 @@ public class ValueLocks extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<AnyReleases> {
             @Override
             public void specify(Spec<AnyReleases> spec) {
+                spec.leaveOut(ValueLocks.Claims.class);
                 spec.property("agreement", Consensus.agreement());
             }
         }

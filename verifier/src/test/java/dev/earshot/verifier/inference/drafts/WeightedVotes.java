@@ -35,6 +35,7 @@ public class WeightedVotes extends CoordinatedProcess<Integer, Integer> {
         static final class Claims implements Specification<OneVoteShort> {
             @Override
             public void specify(Spec<OneVoteShort> spec) {
+                spec.leaveOut(WeightedVotes.Claims.class);
                 claims(spec);
             }
         }
