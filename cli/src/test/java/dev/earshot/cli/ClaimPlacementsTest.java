@@ -216,9 +216,11 @@ class ClaimPlacementsTest {
                         .beside(KIT + "public void specify(Spec<P> s) { YES } void offer(Spec<P> s) { NO } }"),
                 Variant.right()
                         .calling("Kit.used(spec);")
-                        .beside("class Kit { static <P> void used(Spec<P> s) { YES } static void of(Spec<Other> s) { NO }"
-                                + " static <P extends RoundProcess<?, ?>> void offer(Spec<P> s) { NO }"
-                                + " static <P> Specification<P> lambda(Still any) { return s -> { NO }; } }" + OTHER),
+                        .beside(
+                                "class Kit { static <P> void used(Spec<P> s) { YES } static void of(Spec<Other> s) { NO }"
+                                        + " static <P extends RoundProcess<?, ?>> void offer(Spec<P> s) { NO }"
+                                        + " static <P> Specification<P> lambda(Still any) { return s -> { NO }; } }"
+                                        + OTHER),
                 Variant.right()
                         .calling("Shelf.OWN.specify(spec);")
                         .beside("class Shelf { static final Specification<Still> OWN = s -> { YES };"
@@ -242,7 +244,8 @@ class ClaimPlacementsTest {
     Path folder;
 
     private static String expanded(String source) {
-        return source.replace("NO", "s.property(\"no\", g -> false);").replace("YES", "s.property(\"yes\", g -> true);");
+        return source.replace("NO", "s.property(\"no\", g -> false);")
+                .replace("YES", "s.property(\"yes\", g -> true);");
     }
 
     private void write(Variant variant) throws IOException {
@@ -271,8 +274,8 @@ class ClaimPlacementsTest {
     }
 
     private Ran asClass() throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of("-nowarn", "-d", folder.resolve("classes").toString()));
+        List<String> arguments = new ArrayList<>(
+                List.of("-nowarn", "-d", folder.resolve("classes").toString()));
         try (Stream<Path> files = Files.walk(folder)) {
             files.map(Path::toString)
                     .filter(file -> file.matches(".*\\b(own|far).\\w+\\.java") && !file.contains("cache"))

@@ -83,8 +83,7 @@ class NothingClaimedTest {
 
         Ran ran = earshot("verify Toy --cases 20 --claim definedness --format json");
 
-        assertThat(ran.out())
-                .contains("left out, and not checked: Base.Old.specify", "\"deselected\"");
+        assertThat(ran.out()).contains("left out, and not checked: Base.Old.specify", "\"deselected\"");
         assertThat(ran.exit()).isZero();
     }
 

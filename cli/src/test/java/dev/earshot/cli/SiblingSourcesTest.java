@@ -54,14 +54,16 @@ class SiblingSourcesTest {
     @ValueSource(
             strings = {
                 HEAD + "class More implements dev.earshot.specs.Specification</* of */ own.Still>" + BODY,
-                HEAD + "class More implements Specification<@A Still> { public void specify(Spec<@A Still> s) {" + FALSE + "} }"
+                HEAD + "class More implements Specification<@A Still> { public void specify(Spec<@A Still> s) {" + FALSE
+                        + "} }"
                         + " @java.lang.annotation.Target(java.lang.annotation.ElementType.TYPE_USE) @interface A {}",
-                HEAD
-                        + "class More implements Specification<\\u0053till> { public void specify(Spec<St\\u0069ll> s) {" + FALSE + "} }",
-                HEAD + "class More<P extends Still> implements Specification<P> { public void specify(Spec<P> s) {" + FALSE + "} }",
+                HEAD + "class More implements Specification<\\u0053till> { public void specify(Spec<St\\u0069ll> s) {"
+                        + FALSE + "} }",
+                HEAD + "class More<P extends Still> implements Specification<P> { public void specify(Spec<P> s) {"
+                        + FALSE + "} }",
                 HEAD + "class More" + BODY,
-                HEAD + "class More implements Specification<Still> { public void specify(Spec<own.Still> s) {" + FALSE + "}"
-                        + " static class Still {} }",
+                HEAD + "class More implements Specification<Still> { public void specify(Spec<own.Still> s) {" + FALSE
+                        + "}" + " static class Still {} }",
                 "// \\u000a p\\u0061ckage /* ; */ own /* ; */; import dev.earshot.specs.*;"
                         + " class More implements Specification<Still>" + BODY
             })

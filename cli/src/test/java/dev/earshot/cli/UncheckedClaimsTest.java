@@ -95,7 +95,11 @@ class UncheckedClaimsTest {
 
     private void jar(String name, String packageName) {
         String[] arguments = {
-            "cf", folder.resolve(name).toString(), "-C", folder.resolve("classes").toString(), packageName
+            "cf",
+            folder.resolve(name).toString(),
+            "-C",
+            folder.resolve("classes").toString(),
+            packageName
         };
         assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments))
                 .isZero();

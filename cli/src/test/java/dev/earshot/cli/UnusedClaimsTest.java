@@ -192,7 +192,8 @@ class UnusedClaimsTest {
                 }
                 """.formatted(parts[0]);
 
-        assertUnused(".more", sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
+        assertUnused(
+                ".more", sampled("static final With more = new With(\"second\", " + parts[1] + ");", stated, types));
         assertUnused(
                 ".more", sampled("static final With more = new With(\"second\", " + parts[2] + ");", stated, types));
     }

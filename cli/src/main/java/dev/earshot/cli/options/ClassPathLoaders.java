@@ -79,7 +79,8 @@ final class ClassPathLoaders {
             Map<Path, String> all = new LinkedHashMap<>(places);
             order.forEach(library -> all.putIfAbsent(library, String.valueOf(library.getFileName())));
             // open as long as the process: classes come when they are first used
-            ClassLoader loader = new SteadyLoader(NAME, all, List.copyOf(places.keySet()), ClassPath.class.getClassLoader());
+            ClassLoader loader =
+                    new SteadyLoader(NAME, all, List.copyOf(places.keySet()), ClassPath.class.getClassLoader());
             // enable assertions in the operator's code
             loader.setDefaultAssertionStatus(true);
             return loader;

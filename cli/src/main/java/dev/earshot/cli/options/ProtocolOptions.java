@@ -32,7 +32,8 @@ public final class ProtocolOptions {
         Class<?> type = Protocols.find(name, classPath.get(console, name));
         Map<String, Integer> values = parameters.values(type, n);
         // stored runs open whatever claims are missing
-        Protocol<?> protocol = classPath.isOfMerge() ? Protocols.load(type, values, n) : Protocols.make(type, values, n);
+        Protocol<?> protocol =
+                classPath.isOfMerge() ? Protocols.load(type, values, n) : Protocols.make(type, values, n);
         Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;

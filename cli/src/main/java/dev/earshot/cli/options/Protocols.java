@@ -188,9 +188,11 @@ public final class Protocols {
         }
     }
 
-    /** Lists on standard error what the specification leaves out. */
+    /** Lists on standard error what the specification of a user's algorithm leaves out. */
     public static void noteLeftOut(Protocol<?> protocol, Console console) {
-        ClaimMessages.leftOut(protocol).ifPresent(note -> console.err().println("note: " + note));
+        if (!ClassOrigin.isOfCatalogue(protocol.type())) {
+            ClaimMessages.leftOut(protocol).ifPresent(note -> console.err().println("note: " + note));
+        }
     }
 
     /** Warns on standard error if a user's algorithm omits a round, or is seen to run differently in another JVM. */

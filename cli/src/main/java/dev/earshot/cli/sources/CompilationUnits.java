@@ -37,7 +37,8 @@ final class CompilationUnits {
         this.parser = parser;
         this.others = sources.packages().stream()
                 .flatMap(name -> sources.inPackage(name).stream())
-                .filter(file -> sources.named().stream().noneMatch(it -> it.className().equals(file.className())))
+                .filter(file ->
+                        sources.named().stream().noneMatch(it -> it.className().equals(file.className())))
                 .distinct()
                 .toList();
     }
@@ -65,9 +66,10 @@ final class CompilationUnits {
     /** The classes of the named files that could be algorithms, with their supertypes and the parts of sequences. */
     private Set<Declared> subjects() {
         Deque<Declared> open = new ArrayDeque<>();
-        sources.named().forEach(file -> outline(file).extensions().stream()
-                .filter(it -> !it.subtype().isEmpty())
-                .forEach(it -> open.add(new Declared(it.subtype(), file))));
+        sources.named()
+                .forEach(file -> outline(file).extensions().stream()
+                        .filter(it -> !it.subtype().isEmpty())
+                        .forEach(it -> open.add(new Declared(it.subtype(), file))));
         Set<Declared> subjects = new LinkedHashSet<>();
         while (!open.isEmpty()) {
             Declared subject = open.remove();
@@ -126,7 +128,8 @@ final class CompilationUnits {
 
     private boolean isCopy(SourceFile file, SourceFile other) {
         return file.packageName().equals(other.packageName())
-                && !Collections.disjoint(outline(file).topLevel(), outline(other).topLevel());
+                && !Collections.disjoint(
+                        outline(file).topLevel(), outline(other).topLevel());
     }
 
     /** Whether it gives the class to {@code Spec}, to {@code Specification}, or to a generic type that may specify it. */

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the packages below a root of sources: the folders with a Java file that declares the folder's package. */
 final class PackageFolders extends SimpleFileVisitor<Path> {
     private static final int MAX_FOLDERS = 100_000;
-    private static final Pattern IDENTIFIER = Pattern.compile("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*");
+    private static final Pattern IDENTIFIER =
+            Pattern.compile("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*");
 
     private final Path root;
     private final SortedSet<String> packages = new TreeSet<>();
@@ -53,8 +54,9 @@ final class PackageFolders extends SimpleFileVisitor<Path> {
         if (!folder.equals(root) && !mayBePackage(folder)) {
             return FileVisitResult.SKIP_SUBTREE;
         } else if (++folders > MAX_FOLDERS) {
-            throw new InputException("'" + root + "' has more than " + MAX_FOLDERS
-                    + " folders to search for claims, which is the limit; move the algorithm's package to a folder of its own");
+            throw new InputException(
+                    "'" + root + "' has more than " + MAX_FOLDERS
+                            + " folders to search for claims, which is the limit; move the algorithm's package to a folder of its own");
         }
         return FileVisitResult.CONTINUE;
     }

@@ -89,8 +89,8 @@ final class SourceOutline {
         return argumentsOf(type)
                 .flatMap(this::withBounds)
                 .map(SourceOutline::erased)
-                .anyMatch(it -> simpleName(it).equals(name)
-                        && (isOwn || it instanceof MemberSelectTree || !declares(name)));
+                .anyMatch(it ->
+                        simpleName(it).equals(name) && (isOwn || it instanceof MemberSelectTree || !declares(name)));
     }
 
     private boolean hasArgument(Tree type, String name) {

@@ -132,7 +132,8 @@ class VerifyMojoTest {
         mojo.protocols = List.of("Plain$Mixed");
 
         assertThatThrownBy(mojo::execute)
-                .hasMessageStartingWith("nothing was verified: error: some claims of Mixed would not be checked: More.more")
+                .hasMessageStartingWith(
+                        "nothing was verified: error: some claims of Mixed would not be checked: More.more")
                 .hasMessageEndingWith("either call it or leave it out with spec.leaveOut(\"More.more\")");
     }
 

@@ -57,6 +57,8 @@ public final class AlteredAte<V extends Comparable<V>> extends Ate<V> {
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when(ValueFaults.safelyHeardMoreThan(p -> p.E))
                     .then("all have decided", Consensus.allDecided());
+            // an altered message can break the validity that Ate claims
+            spec.leaveOut(Ate.Claims.class);
         }
     }
 }

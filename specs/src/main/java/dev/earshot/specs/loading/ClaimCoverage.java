@@ -32,7 +32,7 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
      */
     public static ClaimCoverage of(Class<?> process, Spec<?> stated, Set<String> names) {
         // the original of a copy has been judged, and the copy's code may have been changed
-        if (ClassOrigin.isOfCatalogue(process) || process.getClassLoader() instanceof ClassCopies) {
+        if (process.getClassLoader() instanceof ClassCopies) {
             return COMPLETE;
         }
         ClaimSearch search = ClaimSearch.of(process);
@@ -127,7 +127,12 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
     /** That of a sequence with that of a part. */
     public ClaimCoverage and(ClaimCoverage other) {
         return new ClaimCoverage(
-                Stream.concat(problems.stream(), other.problems.stream()).distinct().toList(),
-                Stream.concat(leftOut.stream(), other.leftOut.stream()).distinct().sorted().toList());
+                Stream.concat(problems.stream(), other.problems.stream())
+                        .distinct()
+                        .toList(),
+                Stream.concat(leftOut.stream(), other.leftOut.stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 }

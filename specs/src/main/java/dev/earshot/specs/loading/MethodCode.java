@@ -108,14 +108,15 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
         return methods;
     }
 
-    private static MethodCode withCode(int access, String name, String descriptor, DataInputStream in, ConstantPool pool)
-            throws IOException {
+    private static MethodCode withCode(
+            int access, String name, String descriptor, DataInputStream in, ConstantPool pool) throws IOException {
         in.skipBytes(4);
         ByteBuffer bytes = ByteBuffer.wrap(in.readNBytes(in.readInt()));
         int handlers = in.readUnsignedShort();
         in.skipBytes(8 * handlers);
         byte[] lines = attribute("LineNumberTable", in, pool);
-        int line = lines == null || lines.length < 6 ? 0 : ByteBuffer.wrap(lines).getChar(4);
+        int line =
+                lines == null || lines.length < 6 ? 0 : ByteBuffer.wrap(lines).getChar(4);
         List<Instruction> code = new ArrayList<>();
         try {
             for (int at = 0; at < bytes.limit(); at += length(bytes, at)) {

@@ -27,8 +27,8 @@ final class SpecMethods {
     private static final String SPECIFY = "specify";
 
     /** The methods of {@code Spec} that take no argument and give nothing through which to state. */
-    private static final Set<String> GETTERS =
-            Set.of("claims", "constraints", "given", "assumptions", "enforced", "guides", "synchrony", "agreesOnOutput");
+    private static final Set<String> GETTERS = Set.of(
+            "claims", "constraints", "given", "assumptions", "enforced", "guides", "synchrony", "agreesOnOutput");
 
     private final ClaimSubject subject;
     private final CompiledClass holder;
@@ -64,7 +64,8 @@ final class SpecMethods {
         List<Instruction> code = method.code();
         return IntStream.range(1, code.size()).anyMatch(i -> {
             Instruction it = code.get(i - 1);
-            boolean isSpec = it.kind() == Kind.LOAD ? variables.contains(it.operand()) : readsSpec(it) && !owner.makesSpec();
+            boolean isSpec =
+                    it.kind() == Kind.LOAD ? variables.contains(it.operand()) : readsSpec(it) && !owner.makesSpec();
             return isSpec && !isHarmless(code.get(i));
         });
     }
@@ -84,7 +85,8 @@ final class SpecMethods {
 
     /** The {@code P} of its {@code Spec}; if that is raw, the {@code P} of the class. */
     private List<Class<?>> subjectOf(MethodCode method) {
-        Stream<Member> fields = method.code().stream().filter(SpecMethods::readsSpec).map(Instruction::member);
+        Stream<Member> fields =
+                method.code().stream().filter(SpecMethods::readsSpec).map(Instruction::member);
         return subjectAmong(() -> Stream.concat(
                 Stream.concat(parametersOf(method), fields.flatMap(it -> typeOf(it).stream()))
                         .filter(SpecMethods::isGenericSpec),
@@ -96,9 +98,7 @@ final class SpecMethods {
     }
 
     private Optional<Type> typeOf(Member field) {
-        return holder.type()
-                .flatMap(it -> CompiledClass.load(field.owner(), it.getClassLoader()))
-                .stream()
+        return holder.type().flatMap(it -> CompiledClass.load(field.owner(), it.getClassLoader())).stream()
                 .flatMap(owner -> SpecificationLookup.hierarchy(owner).stream())
                 .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
                 .filter(it -> it.getName().equals(field.name()))
@@ -194,7 +194,8 @@ final class SpecMethods {
         return Stream.of(method.getGenericParameterTypes())
                 .filter(SpecMethods::isGenericSpec)
                 .anyMatch(spec -> !subject.isNamedBy(TypeBindings.subjectOf(spec))
-                        && subject.owns(bindings.bounds(((ParameterizedType) spec).getActualTypeArguments()[0]), holder));
+                        && subject.owns(
+                                bindings.bounds(((ParameterizedType) spec).getActualTypeArguments()[0]), holder));
     }
 
     private static boolean overrides(Class<?> below, Method method) {
@@ -226,7 +227,11 @@ final class SpecMethods {
         return method.all(Kind.JUMP).findAny().isEmpty()
                 || method.parameters().stream().anyMatch(it -> !it.equals(SPEC))
                 || (!method.isStatic()
-                        && orElse(() -> owner.type().filter(SpecMethods::hasFields).isPresent(), false));
+                        && orElse(
+                                () -> owner.type()
+                                        .filter(SpecMethods::hasFields)
+                                        .isPresent(),
+                                false));
     }
 
     /** Whether two instances of the class can differ. */

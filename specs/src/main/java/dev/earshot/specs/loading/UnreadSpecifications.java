@@ -103,7 +103,8 @@ final class UnreadSpecifications {
 
     private boolean isEnumerated(Class<?> type) {
         return isInCode(it -> it.member().owner().equals(type.getName())
-                && (it.kind() == Kind.CLASS || List.of("values", "valueOf").contains(it.member().name())));
+                && (it.kind() == Kind.CLASS
+                        || List.of("values", "valueOf").contains(it.member().name())));
     }
 
     private boolean isInCode(Predicate<Instruction> use) {

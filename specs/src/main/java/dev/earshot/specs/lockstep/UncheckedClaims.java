@@ -28,7 +28,8 @@ public final class UncheckedClaims {
      * @throws ProtocolException naming the other claims, and both ways to deal with them
      */
     public static void refuse(Protocol<?> protocol) {
-        if (!protocol.spec().claims().isEmpty() || !protocol.spec().terminations().isEmpty()) {
+        if (!protocol.spec().claims().isEmpty()
+                || !protocol.spec().terminations().isEmpty()) {
             problem(protocol).ifPresent(problem -> {
                 throw new ProtocolException(
                         "some claims of " + protocol.type().getSimpleName() + " would not be checked: " + problem);
@@ -38,8 +39,7 @@ public final class UncheckedClaims {
 
     /** The code that has stated nothing and is not left out, with what to do. */
     public static Optional<String> problem(Protocol<?> protocol) {
-        return Optional.of(String.join("; ", coverage(protocol).problems()))
-                .filter(text -> !text.isEmpty());
+        return Optional.of(String.join("; ", coverage(protocol).problems())).filter(text -> !text.isEmpty());
     }
 
     /** The names of the code that has stated nothing and is left out. */

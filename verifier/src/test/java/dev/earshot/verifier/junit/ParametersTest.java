@@ -97,8 +97,10 @@ class ParametersTest {
     void claims_of_an_interface_that_lose_to_those_of_a_superclass_are_refused() {
         assertThatThrownBy(() -> Earshot.verify(verifier::verify, Both.class))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageStartingWith("some claims of Both would not be checked: " + Idle.Never.class.getCanonicalName()
-                        + ".specify (ParametersTest.java:71) has stated nothing; in a static class in Both that implements"
-                        + " Specification<Both> and includes " + Quorum.Claims.class.getCanonicalName() + ", either call it");
+                .hasMessageStartingWith(
+                        "some claims of Both would not be checked: " + Idle.Never.class.getCanonicalName()
+                                + ".specify (ParametersTest.java:71) has stated nothing; in a static class in Both that implements"
+                                + " Specification<Both> and includes " + Quorum.Claims.class.getCanonicalName()
+                                + ", either call it");
     }
 }
