@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UncheckedClaimsTest {
     private static final String REFUSAL = "some claims of Heir would not be checked: own.Still.Claims.specify"
             + " (Still.java:23) has stated nothing; in own.Heir.Own, either call it, as in"
-            + " spec.include(new own.Still.Claims()), or leave it out with spec.leaveOut(\"own.Still.Claims.specify\")";
+            + " spec.include(own.Still.class), or leave it out with spec.leaveOut(\"own.Still.Claims.specify\")";
 
     /** It breaks the claim of its superclass, and states a true one. */
     private static final String HEIR = """
@@ -162,12 +162,44 @@ class UncheckedClaimsTest {
 
     @Test
     void the_first_way_of_the_error_gets_the_inherited_claim_refuted() throws IOException {
-        compileHeir("spec.include(new own.Still.Claims());");
+        compileHeir("spec.include(own.Still.class);");
 
         Ran ran = earshot("verify Heir");
 
         assertThat(ran.out()).contains("REFUTED  Heir.x is 1");
         assertExit(1, ran);
+    }
+
+    @Test
+    void so_it_does_for_claims_of_the_catalogue_that_are_not_public() throws IOException {
+        String variant = """
+                import dev.earshot.specs.*;
+                public class Variant extends dev.earshot.protocols.consensus.Ate<Integer> {
+                    public Variant(int t, int e) { super(t, e); }
+                    static class Own implements Specification<Variant> {
+                        public void specify(Spec<Variant> spec) { /*MORE*/ spec.property("yes", g -> true); }
+                    }
+                }
+                """;
+        String statement = "spec.include(dev.earshot.protocols.consensus.Ate.class)";
+        write("Variant.java", variant);
+        assertThat(sample(folder, "Variant.java", "-P", "T=1", "-P", "E=1").err())
+                .contains(statement);
+
+        write("Variant.java", variant.replace("/*MORE*/", statement + ";"));
+
+        assertThat(sample(folder, "Variant.java", "-P", "T=1", "-P", "E=1").out())
+                .containsPattern("held +agreement");
+    }
+
+    @Test
+    void a_class_without_a_specification_cannot_be_included() throws IOException {
+        compileHeir("spec.include(Object.class);");
+
+        assertRefused(
+                "include at Heir.java:7: java.lang.Object has 0 nested specifications; name a class that has one, or pass"
+                        + " the specification itself",
+                earshot("sample Heir --n 2"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.earshot.specs;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.api.RecordAttachment;
 import java.io.Serializable;
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects what is claimed of an algorithm: assumptions about communication, invariants, properties, and termination.
@@ -403,11 +405,38 @@ public final class Spec<P> {
     }
 
     /**
-     * States all that another specification states, which may be that of a superclass.
+     * States all that the specification nested in a superclass or interface states, even if that is not accessible.
      *
      * <pre>{@code
-     * spec.include(new Vote.Claims());
+     * spec.include(Vote.class);
      * }</pre>
+     *
+     * @throws ProtocolException unless the type has one nested specification, with a constructor without parameters
+     * @since 0.10.0
+     */
+    @SuppressWarnings("unchecked")
+    public void include(Class<? super P> supertype) {
+        List<Class<?>> nested = Stream.of(supertype.getDeclaredClasses())
+                .filter(Specification.class::isAssignableFrom)
+                .toList();
+        String statement = "include at " + ProtocolException.place(caller()) + ": ";
+        if (nested.size() != 1) {
+            throw new ProtocolException(statement + supertype.getName() + " has " + nested.size()
+                    + " nested specifications; name a class that has one, or pass the specification itself");
+        }
+        try {
+            Constructor<?> constructor = nested.get(0).getDeclaredConstructor();
+            constructor.setAccessible(true);
+            include((Specification<P>) constructor.newInstance());
+        } catch (ReflectiveOperationException e) {
+            throw new ProtocolException(
+                    statement + nested.get(0).getName() + " cannot be made without arguments; pass an instance of it",
+                    e);
+        }
+    }
+
+    /**
+     * States all that another specification states, which may be about a supertype of the processes.
      *
      * @since 0.10.0
      */

@@ -85,6 +85,7 @@ final class BrokenBenOr extends DecidingProcess<Boolean, Boolean> {
             spec.assume(PerRound.majority());
             spec.property("agreement", Consensus.agreement());
             spec.step("irrevocability", Consensus.irrevocability());
+            spec.leaveOut(Believed.class);
         }
     }
 }

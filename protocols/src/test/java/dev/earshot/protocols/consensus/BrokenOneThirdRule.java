@@ -92,6 +92,7 @@ final class BrokenOneThirdRule<V extends Comparable<V>> extends DecidingProcess<
             spec.property("agreement", Consensus.agreement());
             spec.property("validity", Consensus.validity(p -> p.x));
             spec.step("irrevocability", Consensus.irrevocability());
+            spec.leaveOut(Believed.class);
         }
     }
 }

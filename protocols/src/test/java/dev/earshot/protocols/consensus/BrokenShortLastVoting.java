@@ -118,6 +118,7 @@ final class BrokenShortLastVoting<V> extends DecidingProcess<V, V> {
             spec.property("agreement", Consensus.agreement());
             spec.property("validity", Consensus.validity(p -> p.x));
             spec.step("irrevocability", Consensus.irrevocability());
+            spec.leaveOut(Believed.class);
         }
     }
 }

@@ -80,6 +80,7 @@ final class BrokenUniformVoting<V extends Comparable<V>> extends DecidingProcess
             spec.assume(PerRound.noSplit());
             spec.property("agreement", Consensus.agreement());
             spec.step("irrevocability", Consensus.irrevocability());
+            spec.leaveOut(Believed.class);
         }
     }
 }

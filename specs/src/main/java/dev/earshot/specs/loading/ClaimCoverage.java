@@ -101,7 +101,7 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
                 + statements;
     }
 
-    /** A subclass cannot pass its {@code Spec} to the {@code specify} of a superclass's claims without a cast. */
+    /** The claims of a supertype take a {@code Spec} of that type, and are seldom public. */
     private static String example(Class<?> process, List<ClaimSource> unchecked) {
         return SpecificationLookup.all(process).stream()
                 .filter(inherited -> unchecked.stream()
@@ -109,7 +109,8 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
                         .anyMatch(it -> it.type() == inherited && it.name().equals("specify")))
                 .filter(inherited -> !SpecificationLookup.of(process).equals(Optional.of(inherited)))
                 .findFirst()
-                .map(it -> ", as in spec.include(new " + ClaimSource.nameOf(it.getName()) + "()),")
+                .map(Class::getDeclaringClass)
+                .map(it -> ", as in spec.include(" + ClaimSource.nameOf(it.getName()) + ".class),")
                 .orElse("");
     }
 
