@@ -54,4 +54,40 @@ class LogAdmissionTest {
             }
         }
     }
+
+    @Test
+    @Tag("slow")
+    void a_protocol_with_unchecked_claims_is_served_as_not_proved_unless_a_stated_one_is_refuted() throws Exception {
+        String source = """
+                import dev.earshot.specs.*;
+                public final class Own<V> extends DecidingProcess<V, V> {
+                    V x;
+                    protected void init(V input) { x = input; }
+                    protected java.util.List<Round<?>> rounds() { return java.util.List.of(new Only()); }
+                    final class Only extends Round<V> {
+                        public void send(Outbox<V> out) { out.broadcast(x); }
+                        public void update(Mailbox<V> in) { if (RULE) decide(x); }
+                    }
+                    static <V> void more(Spec<Own<V>> spec) { spec.property("no", g -> false); }
+                    static final class Claims<V> implements Specification<Own<V>> {
+                        public void specify(Spec<Own<V>> spec) {
+                            spec.property("agreement", Consensus.agreement());
+                            spec.step("irrevocability", Consensus.irrevocability());
+                        }
+                    }
+                }
+                """;
+        Loopback.write(folder, 1, "protocol = Own\njournal = data");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String[] serve = ("log serve group.conf p0 --classpath classes --port " + taken.getLocalPort()).split(" ");
+
+            Javac.compiled(folder, "Own", source.replace("RULE", "true"));
+            assertThat(Ran.in(folder, serve).both()).contains("REFUTED  Own.agreement", "--allow-refuted");
+
+            Javac.compiled(folder, "Own", source.replace("RULE", "n() == 1"));
+            assertThat(Ran.in(folder, serve).err())
+                    .contains("warning: Own is not proved", "p0 has the fast paths: none");
+            assertThat(folder.resolve("data/p0-log")).isNotEmptyDirectory();
+        }
+    }
 }

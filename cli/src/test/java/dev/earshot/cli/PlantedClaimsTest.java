@@ -255,7 +255,7 @@ class PlantedClaimsTest {
                         ? ran.exit() < 3 && ran.out().contains("  not checked")
                         : ran.exit() == 1 || ran.exit() == 2;
             case REFUSED ->
-                mode.startsWith("replay") && planted.place().isLoaded()
+                (mode.startsWith("replay") && planted.place().isLoaded())
                         ? ran.exit() == 2 && ran.out().contains(slip)
                         : ran.exit() == 3 && ran.err().contains(slip);
             case NOT_FOUND ->

@@ -281,9 +281,7 @@ public final class Spec<P> {
      * the algorithm's {@code Spec} must state something or be left out; otherwise whatever checks claims refuses the
      * algorithm. What has been stated stays stated, and reports list what is left out.
      *
-     * <pre>{@code
-     * spec.leaveOut(Vote.Claims.class);
-     * }</pre>
+     * <p>A subclass of {@code Vote} that replaces its claims states {@code spec.leaveOut(Vote.Claims.class)}.
      *
      * @since 0.10.0
      */
@@ -407,9 +405,7 @@ public final class Spec<P> {
     /**
      * States all that the specification nested in a superclass or interface states, even if that is not accessible.
      *
-     * <pre>{@code
-     * spec.include(Vote.class);
-     * }</pre>
+     * <p>A subclass of {@code Vote} that adds to its claims states {@code spec.include(Vote.class)}.
      *
      * @throws ProtocolException unless the type has one nested specification, with a constructor without parameters
      * @since 0.10.0

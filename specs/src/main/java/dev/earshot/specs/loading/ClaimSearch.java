@@ -90,7 +90,7 @@ final class ClaimSearch {
     }
 
     private void add(String name) {
-        fileOf(name).filter(it -> !it.isLeftOver()).ifPresent(it -> searched.put(name, it));
+        fileOf(name).ifPresent(it -> searched.put(name, it));
     }
 
     private Optional<CompiledClass> fileOf(String name) {

@@ -3,7 +3,6 @@ package dev.earshot.specs.loading;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.sequence.Sequence;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,7 +56,7 @@ final class ClaimSubject {
     }
 
     private Optional<Class<?>> algorithmAround(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+        return CompiledClass.nesting(type).stream()
                 .filter(it -> types.contains(it) || algorithmsOf(it).findAny().isPresent())
                 .findFirst();
     }

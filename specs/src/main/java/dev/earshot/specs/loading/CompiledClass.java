@@ -8,6 +8,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 record CompiledClass(
         String name, Optional<Class<?>> type, Optional<String> sourceFile, List<MethodCode> methods, Set<String> used) {
     /**
-     * Empty if the loader has no such file, or the file has another class.
+     * Empty if the loader has no such file, if the file has another class, or if an earlier compilation has left it, so
+     * that the class around it does not know it.
      *
      * @throws ProtocolException if the file is damaged
      */
@@ -31,14 +33,32 @@ record CompiledClass(
                 return Optional.empty();
             }
             ConstantPool pool = ConstantPool.of(in.readAllBytes());
-            return pool.name().equals(name)
-                    ? Optional.of(new CompiledClass(
-                            name, load(name, loader), pool.sourceFile(), MethodCode.in(pool), pool.used()))
-                    : Optional.empty();
+            if (!pool.name().equals(name)) {
+                return Optional.empty();
+            }
+            return Optional.of(new CompiledClass(
+                    name, withEnclosing(name, loader), pool.sourceFile(), MethodCode.in(pool), pool.used()));
+        } catch (IncompatibleClassChangeError leftOver) {
+            return Optional.empty();
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new ProtocolException(
                     file + " is damaged, so it cannot be searched for claims; compile it again, or delete it", e);
         }
+    }
+
+    /** The class, if those around it can be loaded too. */
+    private static Optional<Class<?>> withEnclosing(String name, ClassLoader loader) {
+        try {
+            return load(name, loader).map(type -> nesting(type).get(0));
+        } catch (NoClassDefFoundError e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The class and those around it, from the inside out. */
+    static List<Class<?>> nesting(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                .toList();
     }
 
     static Optional<Class<?>> load(String name, ClassLoader loader) {
@@ -58,16 +78,6 @@ record CompiledClass(
         return methods.stream()
                 .flatMap(method -> method.all(MethodCode.Kind.CALL))
                 .anyMatch(call -> call.member().owner().equals(Spec.class.getName()));
-    }
-
-    /** Whether an earlier compilation has left it: the class around it does not know it. */
-    boolean isLeftOver() {
-        try {
-            type.ifPresent(Class::getEnclosingClass);
-            return false;
-        } catch (IncompatibleClassChangeError | NoClassDefFoundError e) {
-            return true;
-        }
     }
 
     /** The method or constructor in reflection; empty for a static initialiser. */

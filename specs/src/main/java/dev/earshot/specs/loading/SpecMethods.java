@@ -154,7 +154,8 @@ final class SpecMethods {
     /** The method in whose text a lambda stands. */
     private MethodCode outermost(MethodCode method) {
         return holder.methods().stream()
-                .filter(it -> method.isSynthetic() && it != method && !it.name().equals("$deserializeLambda$"))
+                .filter(it ->
+                        method.isSynthetic() && !it.equals(method) && !it.name().equals("$deserializeLambda$"))
                 .filter(it -> it.all(Kind.LAMBDA).anyMatch(site -> method.is(site.member())))
                 .findFirst()
                 .map(this::outermost)
