@@ -241,6 +241,8 @@ class UncheckedClaimsTest {
             assertThat(ran.out()).contains("undecided: some claims of Still were not checked: far.Audit.more", OFFER);
             assertExit(2, ran);
         }
+        assertThat(earshot("merge study").err())
+                .contains("warning: the shards did not check all claims: far.Audit.more");
         assertExit(0, earshot("show Still"));
     }
 

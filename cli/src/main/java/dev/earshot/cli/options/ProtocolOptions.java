@@ -3,6 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.UncheckedClaims;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,6 +35,10 @@ public final class ProtocolOptions {
         // stored runs open whatever claims are missing
         Protocol<?> protocol =
                 classPath.isOfMerge() ? Protocols.load(type, values, n) : Protocols.make(type, values, n);
+        UncheckedClaims.problem(protocol)
+                .filter(any -> classPath.isOfMerge())
+                .ifPresent(
+                        problem -> console.err().println("warning: the shards did not check all claims: " + problem));
         Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;
