@@ -215,6 +215,10 @@ class ClaimPlacementsTest {
                         .calling("super.specify(spec);")
                         .beside(KIT + "public void specify(Spec<P> s) { YES } void offer(Spec<P> s) { NO } }"),
                 Variant.right()
+                        .claimsExtend("Kit<Still>")
+                        .beside("public class Kit<P> extends Root<P> {}"
+                                + " class Root<P> { public void offer(Spec<P> s) { NO } }"),
+                Variant.right()
                         .calling("Kit.used(spec);")
                         .beside(
                                 "class Kit { static <P> void used(Spec<P> s) { YES } static void of(Spec<Other> s) { NO }"

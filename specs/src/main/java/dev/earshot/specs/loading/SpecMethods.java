@@ -203,6 +203,7 @@ final class SpecMethods {
         return below != method.getDeclaringClass()
                 && method.getDeclaringClass().isAssignableFrom(below)
                 && Stream.of(below.getDeclaredMethods())
+                        .filter(it -> !it.isBridge())
                         .anyMatch(it -> it.getName().equals(method.getName())
                                 && List.of(it.getParameterTypes()).equals(List.of(method.getParameterTypes())));
     }
