@@ -31,6 +31,7 @@
     </dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-benchmarks</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-runtime-tests</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>test</scope></dependency>

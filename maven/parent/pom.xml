@@ -25,6 +25,7 @@
     <ecj.version>3.39.0</ecj.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <jackson.version>2.22.4</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <log4j.version>2.25.6</log4j.version>
@@ -77,6 +78,14 @@
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><version>${ecj.version}</version></dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version>
+        <!-- only its XML reports need JAXB; Selenium and Error Prone bring their own Guava -->
+        <exclusions>
+          <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>jaxb-runtime</artifactId></exclusion>
+          <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency>

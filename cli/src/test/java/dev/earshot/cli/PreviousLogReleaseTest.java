@@ -3,7 +3,6 @@ package dev.earshot.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.runtime.akka.cluster.Loopback;
@@ -62,10 +61,7 @@ class PreviousLogReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_and_no_acknowledged_write_is_lost() throws Exception {
-        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
-        assertThat(Path.of(PREVIOUS))
-                .as("-Dprevious.jar; .ci/previous-release builds it")
-                .isRegularFile();
+        PreviousJar.require();
         Loopback.write(folder, 3, "tls {}");
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         List<Member> members = new ArrayList<>();

@@ -1,7 +1,6 @@
 package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Decisions;
@@ -63,7 +62,7 @@ class PreviousReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_under_load_and_its_clients_go_on() throws Exception {
-        requirePrevious();
+        PreviousJar.require();
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 3, "protocol = LastVoting\ntls {}"));
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         String upgraded = recompiled() + File.pathSeparator + CLASS_PATH;
@@ -108,16 +107,9 @@ class PreviousReleaseTest {
         System.out.println(decided.size() + " instances kept their results");
     }
 
-    private static void requirePrevious() {
-        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
-        assertThat(Path.of(PREVIOUS))
-                .as("-Dprevious.jar; .ci/previous-release builds it")
-                .isRegularFile();
-    }
-
     @Test
     void the_disks_of_a_group_with_both_releases_are_replaced_and_no_result_is_lost() throws Exception {
-        requirePrevious();
+        PreviousJar.require();
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, "protocol = LastVoting"));
         Process old = earshot(OWN_JDK, PREVIOUS, "old", "node", "group.conf", "p1");
         Client.Settings settings = new Client.Settings(Integer.class, PidSet.all(2), 0, Duration.ofMinutes(2), false);

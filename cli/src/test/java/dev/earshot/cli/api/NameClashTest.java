@@ -3,6 +3,7 @@ package dev.earshot.cli.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.Behavior;
+import dev.earshot.cli.PreviousJar;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReader;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -54,24 +54,14 @@ class NameClashTest {
                 .forEach(FOREIGN_TYPES::add);
     }
 
-    @Test
-    void no_type_that_is_new_in_this_version_has_a_simple_name_that_is_taken() {
-        // the list of this version exempts nothing, since anybody can update it
-        Set<String> released = listedWithout(ApiTest.version());
-
-        assertThat(clashes(ApiTest.API.keySet(), released))
-                .as("new API types that make wildcard imports ambiguous; rename them")
-                .isEmpty();
-    }
-
     @Tag("medium")
     @Test
-    void the_message_that_a_release_named_like_an_enum_of_the_log_would_have_been_refused() {
-        Set<String> earlier = new TreeSet<>();
-        Stream.of("20329b77", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0").forEach(it -> earlier.addAll(listed(it)));
+    void no_type_that_is_new_in_this_version_has_a_simple_name_that_is_taken() {
+        Set<String> released = ApiClasses.beside(PreviousJar.require()).types();
 
-        assertThat(clashes(listed("0.7.0"), earlier))
-                .containsExactly("dev/earshot/runtime/typed/MemberBehavior$Read is named like dev/earshot/log/Read");
+        assertThat(clashes(ApiTest.API.types(), released))
+                .as("new API types that make wildcard imports ambiguous; rename them")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -123,22 +113,5 @@ class NameClashTest {
         } catch (ClassNotFoundException e) {
             throw new AssertionError(name + " is listed and cannot be loaded", e);
         }
-    }
-
-    private static Set<String> listedWithout(String version) {
-        Set<String> types = new TreeSet<>();
-        MainSourceFile.files(ApiTest.LISTS, ".signatures").stream()
-                .map(list -> ApiTest.LISTS.relativize(list).getName(0).toString())
-                .filter(release -> !release.equals(version))
-                .forEach(release -> types.addAll(listed(release)));
-        return types;
-    }
-
-    private static List<String> listed(String release) {
-        return MainSourceFile.read(ApiTest.LISTS.resolve(release).resolve("java.signatures"))
-                .lines()
-                .filter(line -> !line.startsWith("#") && !line.startsWith(" "))
-                .map(line -> Declaration.parse(line).key())
-                .toList();
     }
 }

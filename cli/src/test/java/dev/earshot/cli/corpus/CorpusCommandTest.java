@@ -2,8 +2,8 @@ package dev.earshot.cli.corpus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.earshot.cli.PreviousJar;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -129,8 +129,7 @@ class CorpusCommandTest {
     @Test
     @Tag("slow")
     void a_release_gets_a_column_of_its_own() throws IOException {
-        String jar = System.getProperty("previous.jar", "");
-        assumeTrue(!jar.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
+        String jar = PreviousJar.require().toString();
 
         assertThat(run("MajorityVote", "--update", "--release", jar)).isZero();
 
