@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Collects what scripts can rely on, as facts of one line each. A later release has these facts and may have more. */
+/** Collects what scripts can rely on, as facts of one line each. */
 final class CommandLineSurface {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern STATED_DEFAULT = Pattern.compile("\\(default: (\\S+)\\)");

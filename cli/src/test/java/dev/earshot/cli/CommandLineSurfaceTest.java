@@ -23,12 +23,10 @@ import dev.earshot.specs.heardof.PerRound;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,15 +36,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Scripts written against a release keep working: docs/reference/api.md. The facts of each release were collected by
- * these same tests, run against it, so the commands and the algorithm here stay as they are.
+ * Scripts written against the previous release keep working: docs/reference/api.md. Each line of the list has a topic,
+ * a tab and a fact. These same tests collected the facts, so the commands and the algorithm here stay as they are.
  */
 class CommandLineSurfaceTest {
-    private static final Path LISTS = Repository.root().resolve("cli/src/test/api");
+    private static final Path LIST = Repository.root().resolve("cli/src/test/api/command-line.facts");
     private static final String ECHO = Echo.class.getName();
-
-    /** Those of commands that the first release did not have. */
-    private static final Set<String> LATER_TOPICS = Set.of("deriving");
 
     @TempDir
     Path folder;
@@ -260,8 +255,8 @@ class CommandLineSurfaceTest {
         surface.command(line);
 
         assertThat(missing("options", surface.facts()))
-                .contains("20329b77: earshot verify --quick: takes 0", "20329b77: earshot watch --quick: takes 0")
-                .doesNotContain("20329b77: earshot verify --all: takes 0");
+                .contains("earshot verify --quick: takes 0", "earshot watch --quick: takes 0")
+                .doesNotContain("earshot verify --all: takes 0");
     }
 
     @Test
@@ -275,8 +270,8 @@ class CommandLineSurfaceTest {
                         "runs.csv: column 02 is protocol",
                         "summary.json: has .exit (string)");
         assertThat(missing("running", surface.facts()))
-                .contains("20329b77: summary.json: has .exit (number)")
-                .anyMatch(fact -> fact.startsWith("20329b77: runs.csv: column 01 is "));
+                .contains("summary.json: has .exit (number)")
+                .anyMatch(fact -> fact.startsWith("runs.csv: column 01 is "));
     }
 
     private void both(String command) throws IOException {
@@ -287,53 +282,25 @@ class CommandLineSurfaceTest {
         surface.text(command, command.replace("ECHO", ECHO).split(" "));
     }
 
-    /** An update adds this version's facts, and drops none. */
+    /** An update adds facts, and drops none. */
     private void assertKept(String topic) throws IOException {
         assertThat(missing(topic, surface.facts()))
-                .as("what releases offered to scripts; add instead of changing")
+                .as("what scripts rely on; to break it on purpose, delete it from %s and give the upgrade step", LIST)
                 .isEmpty();
         if (Boolean.getBoolean("golden.update")) {
-            Matcher version = Pattern.compile("<version>([\\d.]+)")
-                    .matcher(Files.readString(Repository.root().resolve("pom.xml")));
-            assertThat(version.find()).isTrue();
-            Path list = Files.createDirectories(LISTS.resolve(version.group(1))).resolve(topic + ".facts");
-            Files.deleteIfExists(list);
-            List<String> added = new ArrayList<>(surface.facts());
-            missing(topic, Set.of()).forEach(listed -> added.remove(listed.substring(listed.indexOf(": ") + 2)));
-            Files.write(list, added);
+            Set<String> lines = new TreeSet<>(Files.readAllLines(LIST));
+            surface.facts().forEach(fact -> lines.add(topic + "\t" + fact));
+            Files.write(LIST, lines);
         }
-        assertThat(missing(topic, Set.of()))
-                .as("the facts that any release lists")
-                .isNotEmpty();
+        assertThat(missing(topic, Set.of())).as("the listed facts").isNotEmpty();
     }
 
-    /** The facts of all releases that are not among these, each after the name of its release. */
+    /** The listed facts of the topic that are not among these. */
     private static List<String> missing(String topic, Set<String> facts) throws IOException {
-        if (!LATER_TOPICS.contains(topic)) {
-            assertThat(LISTS.resolve("20329b77").resolve(topic + ".facts")).isNotEmptyFile();
-        }
-        List<String> missing = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(LISTS)) {
-            for (Path list : files.filter(file -> file.endsWith(topic + ".facts"))
-                    .sorted()
-                    .toList()) {
-                Files.readAllLines(list).stream()
-                        // the defaults for catching up, the timeout and the rules have changed, which affects times
-                        // only
-                        .map(fact -> fact.matches(".*rules:? (starts as|states the default|defaults to) '?0\\.[67]'?")
-                                ? fact.replaceFirst("0\\.[67]", "0.8")
-                                : fact)
-                        .map(fact -> fact.matches(".*catch-up.* (starts as|default|defaults to) '?first'?")
-                                ? fact.replace("first", "swift")
-                                : fact)
-                        .map(fact -> fact.matches(
-                                        ".*timeout:? (starts as|defaults to) '?backoff\\(100ms, factor 2, cap 2s\\)'?")
-                                ? fact.replace("backoff", "elastic")
-                                : fact)
-                        .filter(fact -> !facts.contains(fact))
-                        .forEach(fact -> missing.add(list.getParent().getFileName() + ": " + fact));
-            }
-        }
-        return missing;
+        return Files.readAllLines(LIST).stream()
+                .filter(line -> line.startsWith(topic + "\t"))
+                .map(line -> line.substring(topic.length() + 1))
+                .filter(fact -> !facts.contains(fact))
+                .toList();
     }
 }
