@@ -2,10 +2,20 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.reduction.Choice;
+import dev.earshot.verifier.reduction.Flattening;
+import dev.earshot.verifier.reduction.Splitting;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +83,41 @@ class ManualExamplesTest {
         assertThat(answer(0, "verify --claim definedness --cases 50", "Largest", "", ""))
                 .contains("PROVED for all n");
         assertThat(answer(3, "show", "Largest", "k++", "k += v")).contains("refused=1");
+    }
+
+    @Tag("medium")
+    @Test
+    void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
+        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/TwoThirdsVote.java"))
+                .replace(
+                        "g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n())",
+                        """
+                        g -> g.none(p -> p.decided()) || g.existsValue(p -> p.x, v ->
+                                3 * g.count(p -> p.x.equals(v)) > 2 * g.n()
+                                        && g.forAll(p -> !p.decided() || p.decision().equals(v)))
+                        """);
+        URL[] classes = {
+            Javac.compiled(folder, "tutorial.TwoThirdsVote", source).toUri().toURL()
+        };
+        try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
+            Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
+            Sequent kept = Obligations.of(
+                            Reader.create().read(protocol).orElseThrow().model())
+                    .stream()
+                    .filter(it -> it.name().equals("Vote keeps: a decision has two thirds behind it"))
+                    .findFirst()
+                    .orElseThrow()
+                    .alternatives()
+                    .get(0);
+
+            Choice first =
+                    (Choice) Splitting.tasks(new Flattening(kept).plain()).get(0);
+
+            assertThat(first.alternatives())
+                    .extracting(Choice.Alternative::name)
+                    .startsWith("with t = mostOften(p!1)")
+                    .endsWith("with t = phase", "any witness");
+        }
     }
 
     private String answer(int exit, String command, String name, String phrase, String instead) throws IOException {

@@ -254,7 +254,12 @@ class NewProjectTest {
 
     @Test
     void an_older_project_is_told_how_to_prove_every_algorithm_and_to_suit_its_neighbours() throws IOException {
-        Files.copy(Path.of("src/test/resources/releases/0.5.0/project-akka-pom.xml"), folder.resolve("pom.xml"));
+        String pom = Files.readString(Path.of("src/test/resources/releases/0.9.0/project-akka-pom.xml"));
+        Files.writeString(
+                folder.resolve("pom.xml"),
+                pom.replace(">earshot-akka<", ">earshot-rounds-runtime<")
+                        .replaceFirst("<requireProvedConstructors>.*", "")
+                        .replaceFirst("(?s)(<argLine>.*?</argLine>)(.*?)(<systemPropertyVariables>)", "$2$1$3"));
 
         assertThat(Ran.in(folder, "new", "--upgrade", ".").out())
                 .contains(

@@ -8,6 +8,8 @@ import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.wire.Frame;
@@ -58,6 +60,14 @@ class FrozenGroupsTest {
         assertThat(demo.keys()).isPresent();
         assertThat(compose.members()).extracting(Endpoint::host).containsExactly("p0", "p1", "p2");
         assertThat(compose.journal()).contains(Path.of("/journal").toAbsolutePath());
+    }
+
+    @Test
+    void a_group_file_keeps_the_rule_that_it_switches_on() {
+        GroupConfig group = GroupConfig.read(FrozenRelease.TENTH.file("group.conf"));
+
+        assertThat(RuleSet.of(group.policy()).has(RuntimeRule.SIDELINE)).isTrue();
+        assertThat(group.members()).extracting(Endpoint::port).containsExactly(7100, 7101, 7102);
     }
 
     @Test

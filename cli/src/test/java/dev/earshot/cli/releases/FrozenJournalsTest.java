@@ -155,6 +155,30 @@ class FrozenJournalsTest {
         }
     }
 
+    @Tag("medium")
+    @Test
+    void actors_resume_from_the_journals_that_they_left() throws Exception {
+        for (Path classes : List.of(FrozenRelease.SIXTH.file("classes.jar"), FrozenRelease.SIXTH.compiled())) {
+            Path journals =
+                    FrozenRelease.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
+
+            assertThat(FrozenRelease.run(classes, "Actors", journals))
+                    .isEqualTo(FrozenRelease.SIXTH.returned("Actors"));
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void actors_that_share_proposals_stream_what_they_missed_or_name_the_gap() throws Exception {
+        for (Path classes : List.of(FrozenRelease.SEVENTH.file("classes.jar"), FrozenRelease.SEVENTH.compiled())) {
+            Path journals =
+                    FrozenRelease.SEVENTH.unpack("journals.zip", "shared", Files.createTempDirectory(folder, "run"));
+
+            assertThat(FrozenRelease.run(classes, "Streaming", journals))
+                    .isEqualTo(FrozenRelease.SEVENTH.returned("Streaming"));
+        }
+    }
+
     private List<CompletableFuture<Object>> propose(int group, long instance, Object input) {
         return members.values().stream()
                 .map(member -> member.propose(group, instance, input).toCompletableFuture())

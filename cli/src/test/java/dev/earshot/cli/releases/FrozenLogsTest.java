@@ -71,12 +71,6 @@ class FrozenLogsTest {
         return FrozenRelease.THIRD.returned(program);
     }
 
-    @Test
-    void class_files_on_a_local_group_return_what_they_did() throws Exception {
-        assertThat(FrozenRelease.run(FrozenRelease.THIRD.file("classes.jar"), "LocalLog", folder))
-                .isEqualTo(released("LocalLog"));
-    }
-
     @Tag("slow")
     @Test
     void a_program_that_is_compiled_again_goes_on_with_the_folders_of_its_own_protocol() throws Exception {
@@ -87,14 +81,6 @@ class FrozenLogsTest {
         assertThat(FrozenRelease.run(FrozenRelease.THIRD.compiled(), "LocalLog", unpack(FrozenRelease.THIRD, "thirds")))
                 .isEqualTo(twice)
                 .isNotEqualTo(released("LocalLog"));
-    }
-
-    @Tag("slow")
-    @Test
-    void class_files_on_a_host_and_its_clients_return_what_they_did() throws Exception {
-        assertThat(FrozenRelease.run(
-                        FrozenRelease.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
-                .isEqualTo(released("DeployedLog"));
     }
 
     @Test

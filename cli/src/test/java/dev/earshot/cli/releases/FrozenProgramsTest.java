@@ -1,301 +1,127 @@
 package dev.earshot.cli.releases;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.reduction.Choice;
-import dev.earshot.verifier.reduction.Flattening;
-import dev.earshot.verifier.reduction.Splitting;
-import java.net.URLClassLoader;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** The programs in the manual of the previous release compile against the current code, and give what they gave. */
 class FrozenProgramsTest {
+    private static Path classes;
+
     @TempDir
     Path folder;
 
-    @Tag("medium")
-    @ParameterizedTest
-    @EnumSource(to = "THIRD")
-    void a_program_on_the_library_compiles_and_returns_what_it_did(FrozenRelease release) throws Exception {
-        assertReturnsWhatItDid(release, release.compiled());
+    private volatile Process member;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        classes = FrozenRelease.PREVIOUS.compile("manual");
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "SECOND", to = "THIRD")
-    void class_files_run_without_being_compiled_again(FrozenRelease release) throws Exception {
-        assertReturnsWhatItDid(release, release.file("classes.jar"));
-    }
-
-    @Tag("slow")
-    @Test
-    void class_files_with_a_lemma_and_guided_proofs_are_proved() throws Exception {
-        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.THIRD.file("classes.jar"))) {
-            assertThat(loader.loadClass("library.Calls").getMethod("verify").invoke(null))
-                    .isEqualTo(Files.readAllLines(FrozenRelease.THIRD.file("sources/library/verify.txt")));
+    @AfterEach
+    void kill() {
+        if (member != null) {
+            member.destroyForcibly().onExit().join();
         }
     }
 
-    @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"FOURTH, Advised", "FIFTH, Tiers"})
-    void a_program_that_picks_its_tiers_returns_what_it_did(FrozenRelease release, String name) throws Exception {
-        assertBothReturnWhatTheyDid(release, name);
+    static Stream<String> runs() throws IOException {
+        return rows("manual/runs.tsv");
     }
 
-    @Tag("medium")
-    @Test
-    void a_program_on_sequences_synchronisers_and_policies_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.SIXTH, "Pacing");
-    }
-
-    @Tag("slow")
-    @Test
-    void a_program_that_infers_invariants_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.SIXTH, "Inferring");
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(strings = {"library.Balloted", "sequences.Auction"})
-    void class_files_with_ballots_inferred_good_rounds_or_parts_are_proved(String protocol) {
-        CommandResult ran = CommandResult.in(
-                folder, "verify", protocol, "--cases", 10, "--classpath", FrozenRelease.SIXTH.file("classes.jar"));
-
-        assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
-    }
-
-    @Tag("medium")
-    @Test
-    void actors_resume_from_the_journals_that_they_left() throws Exception {
-        for (Path classes : List.of(FrozenRelease.SIXTH.file("classes.jar"), FrozenRelease.SIXTH.compiled())) {
-            Path journals =
-                    FrozenRelease.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
-
-            assertThat(FrozenRelease.run(classes, "Actors", journals))
-                    .isEqualTo(FrozenRelease.SIXTH.returned("Actors"));
-        }
-    }
-
-    @Tag("medium")
-    @Test
-    void a_program_that_backs_up_restores_and_recovers_a_log_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(FrozenRelease.SIXTH.file("classes.jar"), FrozenRelease.SIXTH.compiled())) {
-            assertThat(FrozenRelease.run(classes, "Operator", Files.createTempDirectory(folder, "run")))
-                    .isEqualTo(FrozenRelease.SIXTH.returned("Operator"));
-        }
-    }
-
-    @Tag("medium")
-    @Test
-    void a_program_on_the_elastic_and_the_default_timeouts_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.SEVENTH, "Stretching");
-    }
-
-    @Tag("medium")
-    @Test
-    void actors_that_share_proposals_stream_what_they_missed_or_name_the_gap() throws Exception {
-        for (Path classes : List.of(FrozenRelease.SEVENTH.file("classes.jar"), FrozenRelease.SEVENTH.compiled())) {
-            Path journals =
-                    FrozenRelease.SEVENTH.unpack("journals.zip", "shared", Files.createTempDirectory(folder, "run"));
-
-            assertThat(FrozenRelease.run(classes, "Streaming", journals))
-                    .isEqualTo(FrozenRelease.SEVENTH.returned("Streaming"));
-        }
-    }
-
-    @Tag("slow")
-    @Test
-    void a_program_that_tests_all_algorithms_beside_it_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.SEVENTH, "Proving");
-    }
-
-    @Tag("slow")
-    @Test
-    void a_program_that_reads_and_saves_lemmas_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(FrozenRelease.SEVENTH.file("classes.jar"), FrozenRelease.SEVENTH.compiled())) {
-            Path lemmas = FrozenRelease.SEVENTH.copy("lemmas", Files.createTempDirectory(folder, "run"));
-
-            assertThat(FrozenRelease.run(classes, "Keeping", lemmas))
-                    .isEqualTo(FrozenRelease.SEVENTH.returned("Keeping"));
-        }
-    }
-
-    @Tag("medium")
-    @Test
-    void a_program_that_reads_decisions_and_selects_rules_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(FrozenRelease.EIGHTH.file("classes.jar"), FrozenRelease.EIGHTH.compiled())) {
-            assertThat(FrozenRelease.run(classes, "Reading", Files.createTempDirectory(folder, "run")))
-                    .isEqualTo(FrozenRelease.EIGHTH.returned("Reading"));
-        }
-    }
-
-    @Tag("slow")
-    @Test
-    void a_program_that_allows_telling_and_excepts_a_constructor_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.EIGHTH, "Covering");
-    }
-
-    @Tag("medium")
-    @Test
-    void a_program_that_scripts_runs_and_single_rounds_returns_what_it_did() throws Exception {
-        assertBothReturnWhatTheyDid(FrozenRelease.NINTH, "Scripting");
-    }
-
-    /** Both the frozen class files and the sources, compiled again. */
-    private static void assertBothReturnWhatTheyDid(FrozenRelease release, String name) throws Exception {
-        for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {
-            try (URLClassLoader loader = FrozenRelease.loader(classes)) {
-                Callable<?> program = (Callable<?>)
-                        loader.loadClass("library." + name).getConstructor().newInstance();
-
-                assertThat(program.call()).isEqualTo(release.returned(name));
-            }
-        }
-    }
-
-    private static void assertReturnsWhatItDid(FrozenRelease release, Path classes) throws Exception {
-        try (URLClassLoader loader = FrozenRelease.loader(classes)) {
-            Callable<?> program = (Callable<?>)
-                    loader.loadClass("library.Calls").getConstructor().newInstance();
-
-            assertThat(program.call()).isEqualTo(Files.readAllLines(release.file("sources/library/Calls.txt")));
-        }
+    static Stream<String> proofs() throws IOException {
+        return rows("manual/proofs.tsv");
     }
 
     @Tag("medium")
     @ParameterizedTest
-    @EnumSource(to = "THIRD")
-    void a_compiled_timeout_policy_runs_in_an_experiment(FrozenRelease release) {
-        CommandResult ran = CommandResult.in(
-                folder,
-                "experiment",
-                release.file("experiment.yaml"),
-                "--set",
-                "timeout=class:tutorial.ByPhase",
-                "--classpath",
-                release.file("classes.jar"));
-
-        assertThat(ran.out()).contains("RESULT runs=6 settings=1 instances=6 decided=6 ");
-        assertThat(ran.exit()).isZero();
+    @MethodSource("runs")
+    void an_algorithm_or_a_policy_is_read_and_runs_as_it_did(String row) {
+        assertAnswers(row);
     }
 
-    @Tag("medium")
-    @Test
-    void an_invariant_after_a_round_keeps_its_round_and_the_line_of_its_author() throws Exception {
-        List<String> source = Files.readAllLines(FrozenRelease.FIRST.file("sources/copied/BenOr.java"));
-        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.FIRST.compiled())) {
-            var claim = Protocol.of(loader.loadClass("copied.BenOr"), Map.of()).spec().claims().stream()
-                    .filter(it -> it.name().equals("a phase starts without votes"))
-                    .findFirst()
-                    .orElseThrow();
-
-            assertThat(claim.after()).extracting(Class::getSimpleName).containsExactly("Decide");
-            assertThat(claim.where().getFileName()).isEqualTo("BenOr.java");
-            assertThat(source.get(claim.where().getLineNumber() - 1)).contains("invariantAfter", claim.name());
-        }
-    }
-
-    @Tag("medium")
-    @Test
-    void a_broken_protocol_with_claims_on_fields_is_refuted() throws Exception {
-        CommandResult ran = CommandResult.in(
-                folder,
-                "verify",
-                "tutorial.MajorityVote",
-                "--quick",
-                "--cases",
-                20,
-                "--classpath",
-                FrozenRelease.FIRST.compiled());
-
-        assertThat(ran.out()).contains("REFUTED  MajorityVote.agreement", "REFUTED  MajorityVote.irrevocability");
-        assertThat(ran.exit()).isEqualTo(1);
-    }
-
-    @Tag("medium")
-    @Test
-    void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
-        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.FIRST.compiled())) {
-            Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
-            Sequent kept = Obligations.of(
-                            Reader.create().read(protocol).orElseThrow().model())
-                    .stream()
-                    .filter(it -> it.name().equals("Vote keeps: a decision has two thirds behind it"))
-                    .findFirst()
-                    .orElseThrow()
-                    .alternatives()
-                    .get(0);
-
-            Choice first =
-                    (Choice) Splitting.tasks(new Flattening(kept).plain()).get(0);
-
-            assertThat(first.alternatives())
-                    .extracting(Choice.Alternative::name)
-                    .startsWith("with t = mostOften(p!1)")
-                    .endsWith("with t = phase", "any witness");
-        }
-    }
-
-    @Tag("medium")
-    @Test
-    void the_altered_vote_on_integers_is_refuted_where_it_was_and_otherwise_not_refuted() throws Exception {
-        CommandResult broken = alteredVote(4, 1, 0);
-        CommandResult sound = alteredVote(3, 0, 0);
-
-        assertThat(broken.out()).contains("REFUTED  AlteredVote.agreement   n=2, 1 round");
-        assertThat(broken.exit()).isEqualTo(1);
-        assertThat(sound.out()).contains("not refuted agreement", "only a few altered values were tried");
-        assertThat(sound.exit()).isEqualTo(2);
-    }
-
-    private CommandResult alteredVote(int n, int altered, int tolerated) throws Exception {
-        return CommandResult.in(
-                folder,
-                "explore",
-                "tutorial.AlteredVote",
-                "--n",
-                n,
-                "-P",
-                "altered=" + altered,
-                "-P",
-                "tolerated=" + tolerated,
-                "--claim",
-                "agreement",
-                "--classpath",
-                FrozenRelease.SECOND.compiled());
-    }
-
-    @Tag("heavy")
+    @Tag("slow")
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "tutorial.TwoThirdsVote",
-                "copied.OneThirdRule",
-                "copied.Ate",
-                "copied.UniformVoting",
-                "copied.LastVoting",
-                "copied.ShortLastVoting",
-                "copied.BenOr",
-                "copied.FloodMin",
-                "copied.TwoPhaseCommit"
-            })
-    void what_the_first_release_proved_is_proved(String protocol) throws Exception {
-        CommandResult ran = CommandResult.in(folder, "verify", protocol, "--classpath", FrozenRelease.FIRST.compiled());
+    @MethodSource("proofs")
+    void an_algorithm_gets_the_verdicts_that_it_got(String row) {
+        assertAnswers(row);
+    }
 
-        assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource({
+        "ChattyTest, 2",
+        "blocks.RunsTest, 5",
+        "blocks.AkkaManualTest, 3",
+        "blocks.LogActorTest, 1",
+        "blocks.LogManualTest, 2"
+    })
+    void a_program_on_the_library_passes_its_tests(String name, int tests) throws Exception {
+        assertThat(JUnitRun.passed(classes, name)).hasSize(tests);
+    }
+
+    @Tag("slow")
+    @Test
+    void the_tests_that_prove_and_refute_pass() throws Exception {
+        assertThat(JUnitRun.passed(classes, "blocks.ProofsTest"))
+                .anyMatch(test -> test.contains("agreement"))
+                .anyMatch(test -> test.contains("decisions are as decreed"));
+    }
+
+    @Tag("slow")
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_member_in_a_jvm_of_its_own_prints_its_decision() throws IOException {
+        Path errors = folder.resolve("errors");
+        member = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        classes + File.pathSeparator + System.getProperty("java.class.path"),
+                        "tutorial.OneOfThree",
+                        Loopback.write(folder, 1, "").toString(),
+                        "p0")
+                .directory(folder.toFile())
+                .redirectError(errors.toFile())
+                .start();
+
+        Optional<String> decision = member.inputReader(UTF_8)
+                .lines()
+                .filter("the wish of p0"::equals)
+                .findFirst();
+
+        assertThat(decision).as(Files.readString(errors)).isPresent();
+    }
+
+    private static Stream<String> rows(String table) throws IOException {
+        return Files.readAllLines(FrozenRelease.PREVIOUS.file(table)).stream().filter(line -> !line.startsWith("#"));
+    }
+
+    private void assertAnswers(String row) {
+        List<String> cells = List.of(row.split("\t", -1));
+        Stream<String> arguments =
+                Stream.concat(Stream.of(cells.get(0).split(" ")), Stream.of("--classpath=" + classes));
+
+        CommandResult ran = CommandResult.in(folder, arguments.toArray());
+
+        assertThat(ran.exit()).as(ran.out() + ran.err()).isEqualTo(Integer.parseInt(cells.get(1)));
+        assertThat(ran.out()).contains(cells.subList(2, cells.size()));
     }
 }

@@ -19,7 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
-/** A release, with its frozen programs and files. */
+/** A release, with its frozen files. */
 enum FrozenRelease {
     FIRST("8e09b3b"),
     SECOND("20329b77"),
@@ -29,7 +29,11 @@ enum FrozenRelease {
     SIXTH("0.5.0"),
     SEVENTH("0.6.0"),
     EIGHTH("0.7.0"),
-    NINTH("0.8.0");
+    NINTH("0.8.0"),
+    TENTH("0.9.0");
+
+    /** The only one whose manual and projects are frozen too. */
+    static final FrozenRelease PREVIOUS = TENTH;
 
     private static final Map<FrozenRelease, Path> COMPILED = new ConcurrentHashMap<>();
 
@@ -37,6 +41,10 @@ enum FrozenRelease {
 
     FrozenRelease(String name) {
         this.name = name;
+    }
+
+    String version() {
+        return name;
     }
 
     Path file(String path) {

@@ -49,7 +49,8 @@ class FrozenResultsTest {
             FrozenRelease.SIXTH,
             FrozenRelease.SEVENTH,
             FrozenRelease.EIGHTH,
-            FrozenRelease.NINTH);
+            FrozenRelease.NINTH,
+            FrozenRelease.TENTH);
 
     @TempDir
     Path folder;
@@ -206,7 +207,9 @@ class FrozenResultsTest {
             assertThat(problems(opened(release.file("report.schema.json")), report))
                     .isEmpty();
         }
-        assertHasColumnsAndTotal(folder.resolve("attempts.tsv"), FrozenRelease.NINTH.file("attempts.tsv"));
+        for (FrozenRelease release : List.of(FrozenRelease.NINTH, FrozenRelease.TENTH)) {
+            assertHasColumnsAndTotal(folder.resolve("attempts.tsv"), release.file("attempts.tsv"));
+        }
     }
 
     /** Any release may try other strategies and searches, with other efforts, so their lines are not compared. */
@@ -333,6 +336,43 @@ class FrozenResultsTest {
         assertThat(ran.exit()).isZero();
         assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
         assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void the_report_on_a_refuted_termination_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored = JSON.readTree(
+                FrozenRelease.TENTH.file("report-termination.json").toFile());
+
+        CommandResult ran = CommandResult.in(
+                folder,
+                "verify",
+                "tutorial.WeakVote",
+                "--cases=10",
+                "--format=json",
+                "--classpath",
+                FrozenRelease.TENTH.file("classes.jar"));
+
+        assertThat(ran.exit()).isEqualTo(1);
+        assertThat(fields(JSON.readTree(ran.out())))
+                .contains(".reports[].claims[].termination.loop NUMBER")
+                .containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void a_lemma_file_with_a_step_between_good_rounds_proves_its_algorithm() throws Exception {
+        Report report;
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.SEVENTH.file("classes.jar"))) {
+            report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+                    .withLemmas(FrozenRelease.SEVENTH.file("lemmas"), false)
+                    .verify(Protocol.of(loader.loadClass("library.Bare"), Map.of()));
+        }
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.inferred()).anyMatch(java -> java.contains("spec.afterGoodRound("));
+        assertThat(report.notes()).noneMatch(note -> note.contains(".lemmas"));
     }
 
     @Tag("slow")

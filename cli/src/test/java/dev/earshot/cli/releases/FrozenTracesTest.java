@@ -72,6 +72,26 @@ class FrozenTracesTest {
     }
 
     @Tag("medium")
+    @ParameterizedTest
+    @CsvSource({
+        "explore-LastVoting-for-ever, rounds 5 to 8 can repeat forever, 0",
+        "verify-WeakVote-all-decide-for-ever, round 1 can repeat forever, 1"
+    })
+    void a_lasso_replays_with_its_loop(String name, String loop, int exit) {
+        FrozenRelease release = FrozenRelease.TENTH;
+
+        CommandResult ran = CommandResult.in(
+                folder,
+                "replay",
+                release.file("traces/" + name + ".itf.json"),
+                "--classpath",
+                release.file("classes.jar"));
+
+        assertThat(ran.out()).contains(" same=true", loop);
+        assertThat(ran.exit()).isEqualTo(exit);
+    }
+
+    @Tag("medium")
     @Test
     void a_trace_in_which_a_told_result_breaks_a_claim_replays() throws IOException {
         Path trace = FrozenRelease.EIGHTH.file("traces/simulate-ToldLimit.itf.json");

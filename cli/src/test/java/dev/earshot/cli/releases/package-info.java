@@ -1,2 +1,2 @@
-/** Tests that the programs and files of each release work unchanged. */
+/** Tests that the files of each release open, and that the programs of the previous release work. */
 package dev.earshot.cli.releases;

@@ -200,7 +200,7 @@ class ArchiveTest {
     @Test
     void an_upgraded_project_gets_the_tested_versions_of_all_libraries() throws Exception {
         writeSettings();
-        Path released = Path.of("../../cli/src/test/resources/releases/0.4.0/project-pom.xml");
+        Path released = Path.of("../../cli/src/test/resources/releases/0.9.0/project-pom.xml");
         Files.writeString(
                 Files.createDirectory(work.resolve("made")).resolve("pom.xml"),
                 Files.readString(released)
@@ -208,7 +208,8 @@ class ArchiveTest {
                         .replace(
                                 "earshot-specs</artifactId>",
                                 "earshot-replicated-log</artifactId><exclusions><exclusion><groupId>org.lmdbjava</groupId><artifactId>*</artifactId></exclusion></exclusions>")
-                        .replaceFirst("(earshot-verifier</artifactId>)\\s*<scope>test</scope>", "$1"));
+                        .replaceFirst(
+                                "(?s)(earshot-verifier</artifactId>)\\s*<scope>test</scope>.*?</exclusions>", "$1"));
 
         succeed(work, "earshot new --upgrade made");
         succeed(
