@@ -121,14 +121,14 @@ class JournalFileTest {
     void a_journal_of_a_later_format_is_not_called_damaged() throws IOException {
         ByteWriter later = new ByteWriter();
         later.writeByte(5);
-        Codec.of(String.class).write("0.9.0", later);
+        Codec.of(String.class).write("99.0.0", later);
         checkpoint(later.take());
         // only the first sector is the same in all formats
         disk.write(512, new byte[4096]);
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("the journal in memory has format 5, written by Earshot 0.9.0, and this Earshot reads"
+                .hasMessage("the journal in memory has format 5, written by Earshot 99.0.0, and this Earshot reads"
                         + " formats 1 to 4; keep the journal, and use that release or a later one");
     }
 
