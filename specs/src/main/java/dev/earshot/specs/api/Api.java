@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package of the API: a program that uses it compiles and links against every later release.
+ * Marks a package of the API. A release that breaks it gives the upgrade step in the changelog.
  *
  * <p>The mark covers the package's public types, except those marked {@link Internal}, with their public and protected
  * members. It does not cover subpackages.
