@@ -66,6 +66,7 @@ class ArchitectureTest {
                     "dev.earshot..",
                     "picocli..",
                     "com.fasterxml.jackson.core..",
+                    "com.fasterxml.jackson.databind",
                     "com.sun.net.httpserver..",
                     "com.sun.source..",
                     "javax.lang.model.element",

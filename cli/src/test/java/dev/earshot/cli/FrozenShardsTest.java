@@ -25,8 +25,6 @@ class FrozenShardsTest {
     private static final Path OF_ANOTHER_BUILD = Repository.root().resolve("cli/src/test/golden/shard-1");
     private static final String MERGE = "merge o --classpath classes.jar";
     private static final String NOTE = "note: the figures are those of the Earshot 0.2.0 that made the shards";
-    private static final String ADVICE = ", so Earshot or the protocol has changed;"
-            + " merge with Earshot 0.2.0 and the classes and files that made the shards\n";
     private static final String OTHER_HASH = "a".repeat(64);
 
     @TempDir
@@ -69,10 +67,12 @@ class FrozenShardsTest {
 
     private void assertAsReleased(Path frozen, Ran merged) throws IOException {
         String result = Files.readString(frozen.resolve("result.txt")).strip();
+        // the rounds and messages of a failing run are in no shard
+        String stored = result.contains("refuted=0") ? result : result.replaceAll(" (rounds|messages)=\\d+", "");
 
         assertThat(merged.out().lines().reduce("", (first, second) -> second).split(" "))
                 .as(merged.both())
-                .contains(result.split(" "));
+                .contains(stored.split(" "));
         assertThat(merged.exit()).isEqualTo(result.contains("refuted=0") ? 0 : 1);
         if (Files.exists(frozen.resolve("runs.csv"))) {
             assertThat(folder.resolve("o/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
@@ -101,21 +101,46 @@ class FrozenShardsTest {
         assertAsReleased(frozen, ran(folder, MERGE));
     }
 
-    /** The simulated run is made again from its number. Of the one in real time, the shard has the only trace. */
-    @ParameterizedTest
-    @CsvSource({
-        "failing, o, simulate-MajorityVote-agreement.itf.json",
-        "trace, target/earshot, experiment-MajorityVote-irrevocability.itf.json"
-    })
-    void they_merge_to_the_counterexample_that_their_release_gave(String study, String place, String trace)
-            throws IOException {
-        Path frozen = RELEASE.resolveSibling("0.3.0/shards").resolve(study);
+    @Test
+    void they_merge_to_the_counterexample_that_they_keep_of_a_run_in_real_time() throws IOException {
+        Path frozen = RELEASE.resolveSibling("0.3.0/shards/trace");
+        String trace = "experiment-MajorityVote-irrevocability.itf.json";
+        copy(frozen);
+
+        assertAsReleased(frozen, ran(folder, MERGE));
+        assertThat(states(folder.resolve("target/earshot").resolve(trace))).isEqualTo(states(frozen.resolve(trace)));
+    }
+
+    /** Runs the command that a merge prints for a failing run, of which shards keep only the number. */
+    private Ran shown(Ran merged) {
+        String line = merged.out()
+                .lines()
+                .filter(it -> it.startsWith("  ./earshot "))
+                .findFirst()
+                .orElseThrow();
+        List<String> words = Transcript.words(line.strip());
+        return Ran.in(folder, words.subList(1, words.size()).toArray(String[]::new));
+    }
+
+    @Test
+    void they_name_the_command_for_the_simulated_counterexample_that_their_release_gave() throws IOException {
+        Path frozen = RELEASE.resolveSibling("0.3.0/shards/failing");
+        String trace = "simulate-MajorityVote-agreement.itf.json";
         copy(frozen);
 
         Ran merged = ran(folder, MERGE);
 
         assertAsReleased(frozen, merged);
-        assertThat(states(folder.resolve(place).resolve(trace))).isEqualTo(states(frozen.resolve(trace)));
+        assertThat(shown(merged).exit()).isEqualTo(1);
+        assertThat(states(folder.resolve("target/earshot").resolve(trace))).isEqualTo(states(frozen.resolve(trace)));
+    }
+
+    @Test
+    void so_they_do_for_a_sampled_one() throws IOException {
+        copy("refuted");
+
+        assertThat(shown(ran(folder, MERGE)).out())
+                .endsWith(Files.readString(RELEASE.resolve("shards/refuted/result.txt")));
     }
 
     private static JsonNode states(Path trace) throws IOException {
@@ -128,7 +153,7 @@ class FrozenShardsTest {
             delimiter = '|',
             value = {
                 "sample | held=5 refuted=0 reached=1 exercised=1 untested=0 rounds=100 runs=10",
-                "simulate | runs=6 decided=6 undecided=0 refuted=0 rounds=5 messages=170 held=5 untested=0 uncounted=5",
+                "simulate | runs=6 decided=6 undecided=0 refuted=0 rounds=5 messages=170 held=5 untested=0 uncounted=6",
                 "experiment | runs=4 settings=2 instances=4 decided=4 undecided=0 refuted=0 uncounted=4"
             })
     void those_of_another_build_merge(String command, String result) throws IOException {
@@ -141,43 +166,54 @@ class FrozenShardsTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"sample", "simulate", "experiment", "akka"})
-    void they_merge_if_the_upgrade_has_changed_the_hash_of_their_protocol(String study) throws IOException {
+    @ValueSource(strings = {"simulate", "akka"})
+    void they_merge_if_the_upgrade_has_changed_the_hash_of_their_catalogue_protocol(String study) throws IOException {
         rewriteAll(copy(study), FrozenShardsTest::withOtherClasses);
 
         Ran merged = ran(folder, MERGE);
 
         assertAsReleased(study, merged);
-        assertThat(merged.err())
-                .matches(NOTE + " with content of \\S+ a{12}, and here is content of \\S+ \\w{12};"
-                        + " all virtual-time runs are repeated as a check\n");
+        assertThat(merged.err()).isEqualTo(NOTE + "\n");
     }
 
-    /** The last run is repeated only if the protocol has another hash. */
+    @Tag("slow")
+    @Test
+    void they_give_no_verdict_on_a_protocol_of_the_user_that_has_another_hash() throws IOException {
+        rewriteAll(copy("sample"), FrozenShardsTest::withOtherClasses);
+
+        Ran merged = ran(folder, MERGE);
+
+        assertThat(merged.out())
+                .contains("undecided: the claims of library.Thirds cannot be judged without the classes that made the"
+                        + " runs: the classes that are here have another hash\n")
+                .endsWith(Files.readString(RELEASE.resolve("shards/sample/result.txt")));
+        assertThat(merged.exit()).isEqualTo(2);
+    }
+
+    /** The planted figure is one that no release would measure. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "sample | false | 0 | runs\\t0\\t256\\t3\\t | runs 0 to 255 have | 'o/shards/sample-0-of-2.shard'",
-                "sample | true | 1 | runs\\t531\\t19\\t3\\t | runs 531 to 549 have | 'o/shards/sample-1-of-2.shard'",
-                "simulate | true | 1 | runs\\t3\\t3\\t3\\t | runs 3 to 5 have | 'o/shards/simulate-1-of-2.shard'",
-                "experiment | false | 0 | run\\t1\\t0(\\t\\S+){3}\\t | run 0 of setting 1 has | the shards",
-                "experiment | true | 1 | run\\t1\\t5(\\t\\S+){3}\\t | run 5 of setting 1 has | the shards"
-            },
-            quoteCharacter = '"')
-    void a_run_that_this_release_makes_differently_is_refused(
-            String study, boolean otherClasses, int shard, String beforeFigure, String which, String where)
+                "sample | 0 | runs\\t0\\t256\\t3\\t",
+                "sample | 1 | runs\\t531\\t19\\t3\\t",
+                "simulate | 0 | runs\\t0\\t1\\t1\\t",
+                "simulate | 1 | runs\\t3\\t3\\t3\\t",
+                "experiment | 0 | run\\t1\\t0(\\t\\S+){3}\\t",
+                "experiment | 1 | run\\t1\\t5(\\t\\S+){3}\\t"
+            })
+    void a_run_that_this_release_makes_differently_keeps_its_figures(String study, int shard, String beforeFigure)
             throws IOException {
         List<Path> shards = copy(study);
-        rewriteAll(shards, text -> otherClasses ? withOtherClasses(text) : text);
+        Ran usual = ran(folder, MERGE + " --format json --out usual");
         rewrite(shards.get(shard), text -> text.replaceFirst("(?m)^" + beforeFigure, "$0" + "7"));
 
-        Ran merged = ran(folder, MERGE);
+        Ran merged = ran(folder, MERGE + " --format json");
 
-        assertThat(merged.err()).endsWith("\nerror: " + which + " different figures here than in " + where + ADVICE);
-        assertThat(merged.exit()).isEqualTo(3);
-        assertThat(folder.resolve("o/runs.csv")).doesNotExist();
+        assertThat(merged.err()).isEqualTo(NOTE + "\n");
+        assertThat(merged.exit()).isEqualTo(usual.exit());
+        assertThat(merged.out()).isNotEqualTo(usual.out());
     }
 
     @Tag("slow")
@@ -187,29 +223,34 @@ class FrozenShardsTest {
 
         Ran merged = ran(folder, MERGE);
 
-        assertThat(merged.err()).isEqualTo(NOTE + "; a few virtual-time runs are repeated as a check\n");
+        assertThat(merged.err()).isEqualTo(NOTE + "\n");
         assertThat(merged.out()).contains(" rounds=1101 ");
     }
 
     @Tag("slow")
     @Test
-    void a_refutation_that_this_release_does_not_find_is_refused() throws IOException {
+    void a_refutation_that_this_release_does_not_find_stands() throws IOException {
         rewrite(copy("sample").get(1), text -> text.replaceFirst("runs\t531\t.*", "failing\t531"));
 
-        assertThat(ran(folder, MERGE).err())
-                .endsWith("\nerror: run 531 failed in 'o/shards/sample-1-of-2.shard', and does not here" + ADVICE);
+        Ran merged = ran(folder, MERGE);
+
+        assertThat(merged.out())
+                .startsWith(
+                        "REFUTED  library.Thirds   a claim was false, or code threw, in run 531 of Earshot 0.2.0\n");
+        assertThat(merged.exit()).isEqualTo(1);
     }
 
     @Tag("slow")
     @Test
-    void the_runs_that_the_report_shows_are_repeated() throws IOException {
-        // its latency makes it the median run of the slower setting
-        rewrite(
-                copy("experiment").get(0),
-                text -> text.replaceFirst("(?m)^(run\t0\t4(\t\\S+){3}\t)78324651", "$1" + "30400000"));
+    void the_report_draws_no_run_that_it_would_have_to_repeat() throws IOException {
+        copy("experiment");
 
-        assertThat(ran(folder, MERGE).err())
-                .endsWith("\nerror: run 4 of setting 0 has different figures here than in the shards" + ADVICE);
+        ran(folder, MERGE);
+
+        assertThat(folder.resolve("o/report.html"))
+                .content()
+                .contains("<h2>Figures")
+                .doesNotContain("id=\"timeline\"");
     }
 
     @Tag("slow")
@@ -232,7 +273,9 @@ class FrozenShardsTest {
                                 + "\nbegin\n"));
 
         assertThat(ran(folder, MERGE).err())
-                .contains("error: 'o/shards/experiment-0-of-2.shard' was made with content of measured(d.txt,ms) aaaa");
+                .contains("measured(d.txt,ms) has another hash than when the runs were made");
+        assertThat(folder.resolve("o/experiment.txt")).content().contains("measured(d.txt,ms): " + OTHER_HASH);
+        assertThat(folder.resolve("o/repeat/d.txt")).doesNotExist();
     }
 
     @Tag("slow")

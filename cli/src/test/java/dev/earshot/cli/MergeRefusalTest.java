@@ -121,10 +121,9 @@ class MergeRefusalTest {
     @Test
     void the_merge_needs_the_protocol_of_the_shards_and_knows_their_format() throws IOException {
         rewriteBoth(text -> text.replaceFirst("(content of \\S+OneThirdRule\t)\\w+", "$1" + "a".repeat(64)));
-        assertThat(refusal("merge o"))
-                .matches(
-                        "'" + FIRST + "' was made with content of \\S+OneThirdRule a{12}, and here is content of"
-                                + " \\S+OneThirdRule [0-9a-f]{12}; merge with the release, classes and files that made the shards");
+        Ran merged = ran(folder, "merge o");
+        assertThat(merged.out()).contains("undecided: the claims of OneThirdRule cannot be judged without the classes");
+        assertThat(merged.exit()).isEqualTo(2);
 
         rewriteBoth(text -> text.replace("earshot-shard/5", "earshot-shard/6"));
         assertThat(refusal("merge o"))

@@ -319,9 +319,12 @@ class SourceFilesTest {
         write("Still.java", text("Still", "1"));
         assertExit(0, sample(folder, "Still.java", "--shard", "0/1", "--out", "shards"));
 
-        assertRefused(
-                "the shards were made from a source file; to compile and run it, give --classpath Still.java",
-                run("merge shards"));
+        Ran merged = run("merge shards");
+
+        assertExit(2, merged);
+        assertThat(merged.out())
+                .contains(
+                        "the shards were made from a source file; to compile and run it, give --classpath Still.java");
         assertExit(0, run("merge shards --classpath Still.java"));
     }
 

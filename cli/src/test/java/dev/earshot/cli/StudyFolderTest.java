@@ -92,6 +92,19 @@ class StudyFolderTest {
     }
 
     @Test
+    void a_complete_study_is_reported_without_its_delay_file_and_its_policy() throws IOException {
+        Ran first = study();
+        String page = Files.readString(work.resolve("e/report.html"));
+        Files.delete(work.resolve("my studies/delays.csv"));
+        Files.delete(work.resolve("my studies/Growing.java"));
+
+        assertThat(study()).isEqualTo(new Ran(0, first.out(), "", first.out()));
+        assertThat(work.resolve("e/report.html")).hasContent(page);
+        assertThat(work.resolve("e/repeat/my studies/delays.csv")).exists();
+        assertThat(study("--set", "repetitions=5").exit()).isEqualTo(3);
+    }
+
+    @Test
     void a_study_that_is_started_from_its_copies_keeps_them() {
         study();
 

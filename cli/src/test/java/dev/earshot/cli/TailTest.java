@@ -174,8 +174,14 @@ class TailTest {
         Ran merged = Ran.in(folder, "merge", frozen.toString(), "--out", "o");
         Ran compared = Ran.in(folder, "experiment", "compare", frozen.toString(), "o", "--format", "json");
 
-        assertThat(merged.exit()).as(merged.both()).isZero();
-        assertThat(folder.resolve("o/instances.csv")).hasSameTextualContentAs(frozen.resolve("instances.csv"));
+        // setting 0 is simulated, and shards keep only the rows of runs in real time
+        assertThat(merged.out()).contains("undecided: shards keep no rows of simulated runs");
+        assertThat(merged.exit()).isEqualTo(2);
+        assertThat(Files.readAllLines(folder.resolve("o/instances.csv")))
+                .hasSize(21)
+                .isEqualTo(Files.readAllLines(frozen.resolve("instances.csv")).stream()
+                        .filter(row -> !row.startsWith("0,"))
+                        .toList());
         JsonNode both = new ObjectMapper().readTree(compared.out());
         assertThat(both.findValues("first_instance_latency_ns"))
                 .isEqualTo(both.findValues("second_instance_latency_ns"))
@@ -193,7 +199,7 @@ class TailTest {
 
     @Test
     @Tag("medium")
-    void runs_without_histograms_say_so_compare_by_throughput_and_gain_them_when_resumed() throws IOException {
+    void runs_without_histograms_say_so_compare_by_throughput_and_gain_them_when_continued() throws IOException {
         String study = LOSSY + " --set instances=20 --set repetitions=30";
         Files.writeString(folder.resolve("e.yaml"), "until: p50 within 10%\n");
         cell(study + " --set timeout=5s --set catch-up=first --out slow");
@@ -204,7 +210,7 @@ class TailTest {
         assertThat(folder.resolve("o/report.html")).content().contains("have no histograms");
         assertThat(ran(folder, "experiment compare o slow --ignore timeout").out())
                 .contains("lower throughput", "the runs of o are from before 0.5.0");
-        JsonNode resumed = cell(" e.yaml" + study + " --set timeout=20ms --out o");
+        JsonNode resumed = cell(" e.yaml" + study + " --set timeout=20ms --set rows=instances --out o");
         assertThat(resumed.at("/instance_latency_ns/count").asInt()).isEqualTo(400);
         assertThat(resumed.at("/setting/catch-up").asText()).isEqualTo("first");
     }
@@ -288,7 +294,7 @@ class TailTest {
             Files.copy(RELEASES.resolve("0.5.0/shards/misread/" + file), folder.resolve(file));
         }
 
-        assertThat(merged("0.5.0/shards/misread").err()).contains("7 to 900 ms; read as before 0.6.0");
+        assertThat(merged("0.5.0/shards/misread").err()).doesNotContain("read ");
         assertThat(folder.resolve("o/report.html")).content().contains("mixed.csv");
         assertThat(ran(folder, "experiment compare o o").out()).contains("settings=4 regressions=0");
         assertThat(ran(folder, "experiment" + STEADY + " --set rules=0.5 --set delay=measured(mixed.csv,ms)")

@@ -197,9 +197,9 @@ class ToldResultsTest {
         String shards = RELEASE.resolve("shards/simulate").toString();
 
         assertThat(Ran.in(folder, "merge", shards).out())
-                .contains(", since 5 runs did not count the results that came from another" + " process\n")
+                .contains(", since 6 runs did not count the results that came from another" + " process\n")
                 .doesNotContain("never computed")
-                .endsWith(" uncounted=5\n");
+                .endsWith(" uncounted=6\n");
         assertThat(json(Ran.in(folder, "merge", shards, "--format", "json"))
                         .at("/simulate/origins")
                         .isNull())
@@ -217,7 +217,7 @@ class ToldResultsTest {
         assertThat(merged.out()).contains("  told: unknown, since ", " uncounted=");
         assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", "<td>unknown</td>");
 
-        Ran repeated = Ran.in(folder, "experiment", file, "--set", "repetitions=2", "--out", "e");
+        Ran repeated = Ran.in(folder, "experiment", file, "--set", "repetitions=3", "--out", "e");
 
         assertThat(repeated.out()).contains("RESULT ").doesNotContain("unknown", "uncounted");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(0))

@@ -3,7 +3,7 @@ package dev.earshot.experiments;
 import java.util.List;
 
 /** Thrown if an experiment cannot be run as written; lists all its problems. */
-public final class BadExperimentException extends RuntimeException {
+public class BadExperimentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> problems;

@@ -2,6 +2,7 @@ package dev.earshot.experiments;
 
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
+import dev.earshot.runtime.faults.Links;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -79,7 +80,9 @@ final class DelayFiles {
                 throw new IllegalArgumentException("with " + file.name() + " the delay files have more than "
                         + MAX_LINES + " lines together, which is the limit");
             }
-            Contents read = new Contents(file.read(), file.name(), file.path(), file.identity());
+            IntFunction<DelayFile.Reading> delays =
+                    rules == DelayFileRules.UNPARSED ? n -> new DelayFile.Reading(Links.NONE, "", "") : file.read();
+            Contents read = new Contents(delays, file.name(), file.path(), file.identity());
             lines += file.lines();
             return () -> read;
         } catch (IllegalArgumentException e) {

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The runs to execute: every combination of the values of all keys, each some number of times.
@@ -54,7 +56,18 @@ public record Experiment(
      * @throws BadExperimentException if they do not describe one, with all that is wrong
      */
     public static Experiment of(List<SettingLine> entries, ProtocolSource protocols, Models models) {
-        return new ExperimentReader(entries, protocols, models).experiment();
+        return new ExperimentReader(entries, protocols, models, false).experiment();
+    }
+
+    /**
+     * The same for the report of stored runs. Its settings cannot be run, and their values are only labels, so they may
+     * name rules, policies, classes and files that this Earshot does not know. No delay file is parsed. Its
+     * {@link #origins} have the hashes of those classes and files that are here.
+     *
+     * @throws BadExperimentException if the entries describe no grid, or no {@link Workload}
+     */
+    public static Experiment stored(List<SettingLine> entries, ProtocolSource protocols, Models models) {
+        return new ExperimentReader(entries, protocols, models, true).experiment();
     }
 
     /** The name that these entries give an experiment, which is known before they are checked. */
@@ -64,6 +77,34 @@ public record Experiment(
                 .flatMap(entry -> entry.values().stream())
                 .map(SettingLine.Value::text)
                 .reduce(ExperimentReader.DEFAULT_NAME, (earlier, later) -> later);
+    }
+
+    /**
+     * The values whose classes or delay files are here, and are not those of stored runs. Algorithms are left out.
+     *
+     * @param hashes the {@link #origins} of those runs
+     * @param hasSameClasses whether the user's classes are known to be the same, whatever their hashes
+     */
+    public List<String> changedSince(Map<String, String> hashes, boolean hasSameClasses) {
+        Set<String> changed = new LinkedHashSet<>();
+        for (Setting setting : settings) {
+            for (Key key : Key.WITH_CONTENT) {
+                String value = setting.texts().get(key);
+                List<LoadedContent> loaded = setting.contents(key);
+                boolean isSame = loaded.contains(LoadedContent.UNREADABLE)
+                        // a form that this Earshot does not know is only a label, unless it named a class or a file
+                        ? !hashes.containsKey(value)
+                        : loaded.isEmpty()
+                                || origins.get(value).equals(hashes.get(value))
+                                || (hasSameClasses
+                                        && loaded.stream()
+                                                .allMatch(it -> it.file().isEmpty()));
+                if (!isSame) {
+                    changed.add(value);
+                }
+            }
+        }
+        return List.copyOf(changed);
     }
 
     /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */
@@ -76,7 +117,7 @@ public record Experiment(
     /** Whether some setting has a warm-up that is {@link WarmUpRule#WITHIN} its instances. */
     public boolean warmsUpWithin() {
         return settings.stream()
-                .map(setting -> setting.parameters().design())
+                .map(setting -> setting.workload().design())
                 .anyMatch(design -> design.hasWarmUp() && design.warmsUpWithin());
     }
 

@@ -45,6 +45,9 @@ final class ExperimentReader {
 
     private final ProtocolSource protocols;
     private final Models models;
+    /** Whether values are only labels, apart from those of the {@link Workload}. */
+    private final boolean isStored;
+
     private final Map<String, SettingLine> entries = new LinkedHashMap<>();
     /** The places that messages name, in the order of the file. */
     private final List<String> places = new ArrayList<>();
@@ -54,9 +57,10 @@ final class ExperimentReader {
     private final SweptArguments arguments = new SweptArguments();
     private boolean warmsUpWithin;
 
-    ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models) {
+    ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models, boolean isStored) {
         this.protocols = protocols;
-        this.models = models.afresh();
+        this.isStored = isStored;
+        this.models = isStored ? models.unparsed() : models.afresh();
         for (SettingLine entry : given) {
             places.add(entry.where());
             entry.values().forEach(value -> places.add(value.where()));
@@ -134,8 +138,9 @@ final class ExperimentReader {
     /** Hashes of the code and files; if one changes, the same settings give different runs. */
     private static Map<String, String> origins(List<Setting> settings) {
         Map<String, String> origins = new LinkedHashMap<>();
-        settings.forEach(setting -> origins.computeIfAbsent(
-                setting.texts().get(Key.PROTOCOL), text -> setting.protocol().identity()));
+        settings.forEach(setting -> setting.algorithm()
+                .ifPresent(algorithm ->
+                        origins.computeIfAbsent(setting.texts().get(Key.PROTOCOL), text -> algorithm.identity())));
         for (Key key : Key.WITH_CONTENT) {
             for (Setting setting : settings) {
                 setting.hashes(key)
@@ -246,12 +251,16 @@ final class ExperimentReader {
         for (Map<Key, String> texts : Experiment.grid(axes)) {
             Parameters.Reading reading = new Parameters.Reading(texts, warmsUpWithin, protocols, models);
             Parameters parameters = reading.parameters();
+            if (isStored && reading.workload != null) {
+                settings.add(new Setting(settings.size(), texts, reading, Optional.empty(), models));
+                continue;
+            }
             reading.problems.forEach((key, message) -> problemWith(
                     where(key, texts.get(key)), key.word(), slip(key, texts).orElse(message)));
             if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
                 break;
             } else if (parameters != null) {
-                settings.add(new Setting(settings.size(), texts, parameters, reading.contents, models));
+                settings.add(new Setting(settings.size(), texts, reading, Optional.of(parameters), models));
             }
         }
         return settings;

@@ -57,7 +57,12 @@ public final class Models {
         this(classes, List.of(directory), DelayFileRules.NEW_STUDY);
     }
 
-    /** The same, with these rules for delay files, each of which comes from the first folder that has it. */
+    /** The same, with delay files from the first folder that has them. */
+    public Models(ClassLoader classes, List<Path> directories) {
+        this(classes, directories, DelayFileRules.NEW_STUDY);
+    }
+
+    /** The same, with these rules for delay files. */
     public Models(ClassLoader classes, List<Path> directories, DelayFileRules rules) {
         this.classes = classes;
         this.directories = List.copyOf(directories);
@@ -132,6 +137,11 @@ public final class Models {
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
         return new Models(classes, directories, files.rules);
+    }
+
+    /** The same, with files that are only hashed. */
+    Models unparsed() {
+        return new Models(classes, directories, DelayFileRules.UNPARSED);
     }
 
     private static Delay delay(String text) {

@@ -219,11 +219,15 @@ public record Parameters(
         /** More processes than anybody has. */
         private static final int MANY = 1_000_000;
 
+        private static final List<Key> OF_WORKLOAD = List.of(
+                Key.LOAD, Key.DURATION, Key.INSTANCES, Key.LIMIT, Key.ENGINE, Key.END, Key.MONITOR, Key.WARM_UP);
+
         private final Map<Key, String> texts;
         private final ProtocolSource protocols;
         private final Models models;
         private final boolean warmsUpWithin;
-        private Protocol<?> protocol;
+        /** Null until {@link #parameters} has found it. */
+        Protocol<?> protocol;
         /** What is wrong, by the key whose value is to blame. */
         final Map<Key, String> problems = new LinkedHashMap<>();
 
@@ -231,6 +235,9 @@ public record Parameters(
         final Map<Key, List<LoadedContent>> contents = new EnumMap<>(Key.class);
 
         private final List<LoadedContent> loading = new ArrayList<>();
+
+        /** Null until {@link #parameters} has read the keys that it is made of, and if one of them is wrong. */
+        Workload workload;
 
         Reading(Map<Key, String> texts, boolean warmsUpWithin, ProtocolSource protocols, Models models) {
             this.warmsUpWithin = warmsUpWithin;
@@ -253,12 +260,18 @@ public record Parameters(
                 }
                 return value;
             } catch (DelayFiles.BadFileException e) {
-                problems.put(key, e.getMessage());
-                return null;
+                return unread(key, e.getMessage(), e);
             } catch (IllegalArgumentException e) {
-                problems.put(key, UnknownFormException.explain(e, key.allowed()));
-                return null;
+                return unread(key, UnknownFormException.explain(e, key.allowed()), e);
             }
+        }
+
+        private <T> T unread(Key key, String problem, IllegalArgumentException cause) {
+            problems.put(key, problem);
+            if (!LoadedContent.isAbsence(cause)) {
+                contents.put(key, List.of(LoadedContent.UNREADABLE));
+            }
+            return null;
         }
 
         /** The setting; null if there are problems. */
@@ -303,6 +316,9 @@ public record Parameters(
             InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
             RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
+            if (OF_WORKLOAD.stream().noneMatch(problems::containsKey)) {
+                workload = new Workload(load, instances, limit, design, !engine.equals("simulated"));
+            }
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }

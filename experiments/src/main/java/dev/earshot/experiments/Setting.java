@@ -8,21 +8,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One point of the grid: a value of every key, as text. */
+/**
+ * One point of the grid: a value of every key, as text. In a {@linkplain Experiment#stored stored experiment} the values
+ * are only labels, and the setting cannot be run.
+ */
 public final class Setting {
     private final int index;
     private final Map<Key, String> texts;
-    private final Parameters parameters;
+    private final Workload workload;
+    private final Optional<Protocol<?>> algorithm;
+    private final Optional<Parameters> parameters;
     private final Map<Key, List<LoadedContent>> contents;
     private final Models models;
 
     Setting(
             int index,
             Map<Key, String> texts,
-            Parameters parameters,
-            Map<Key, List<LoadedContent>> contents,
+            Parameters.Reading reading,
+            Optional<Parameters> parameters,
             Models models) {
-        this.contents = contents;
+        this.workload = reading.workload;
+        this.algorithm = Optional.ofNullable(reading.protocol);
+        this.contents = reading.contents;
         this.models = models;
         this.index = index;
         this.texts = Collections.unmodifiableMap(new LinkedHashMap<>(texts));
@@ -38,12 +45,12 @@ public final class Setting {
         Map<Key, String> changed = new LinkedHashMap<>(texts);
         changed.putAll(others);
         Parameters.Reading reading =
-                new Parameters.Reading(changed, parameters.design().warmsUpWithin(), (text, n) -> protocol(), models);
+                new Parameters.Reading(changed, workload.design().warmsUpWithin(), (text, n) -> protocol(), models);
         Parameters read = reading.parameters();
         reading.problems.forEach((key, problem) -> {
             throw new IllegalArgumentException(key.word() + ": " + problem);
         });
-        return new Setting(index, changed, read, reading.contents, models);
+        return new Setting(index, changed, reading, Optional.of(read), models);
     }
 
     /** Its place in the grid, counted from 0. */
@@ -58,7 +65,22 @@ public final class Setting {
 
     /** The algorithm. */
     public Protocol<?> protocol() {
-        return parameters.protocol();
+        return parameters().protocol();
+    }
+
+    /** The algorithm, unless the setting is a stored one and its class is not here. */
+    public Optional<Protocol<?>> algorithm() {
+        return algorithm;
+    }
+
+    /** Which instances its runs have. */
+    public Workload workload() {
+        return workload;
+    }
+
+    /** Whether it has {@link #parameters}. */
+    public boolean isRunnable() {
+        return parameters.isPresent();
     }
 
     /** Where its classes and files come from. */
@@ -78,12 +100,12 @@ public final class Setting {
 
     /** When a run is given up. */
     public Duration limit() {
-        return parameters.limit();
+        return workload.limit();
     }
 
-    /** The parsed values. */
+    /** The parsed values, which only a setting that {@link #isRunnable} has. */
     public Parameters parameters() {
-        return parameters;
+        return parameters.orElseThrow(() -> new IllegalStateException("a stored setting cannot be run"));
     }
 
     /** A line for each delay file that it reads: its name, and what was read from it. */
@@ -99,18 +121,20 @@ public final class Setting {
                 .toList();
     }
 
+    List<LoadedContent> contents(Key key) {
+        return contents.getOrDefault(key, List.of());
+    }
+
     /** The hashes of the classes and files that the key's value has loaded; empty if it has loaded none. */
     Optional<String> hashes(Key key) {
-        return contents.getOrDefault(key, List.of()).stream()
-                .map(LoadedContent::hash)
-                .reduce((one, other) -> one + "+" + other);
+        return contents(key).stream().map(LoadedContent::hash).reduce((one, other) -> one + "+" + other);
     }
 
     /** The seed of a repetition. It depends only on what is run, not on threads or on the rest of the grid. */
     public long seed(long base, int repetition) {
         long hash = 0xcbf29ce484222325L;
         for (Map.Entry<Key, String> entry : texts.entrySet()) {
-            if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
+            if (workload.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
                 continue;
             }
             String text = entry.getKey().word() + "=" + LegacyDefaults.inSeed(entry.getKey(), entry.getValue()) + "\n";

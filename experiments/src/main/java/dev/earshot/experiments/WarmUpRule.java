@@ -19,7 +19,7 @@ public enum WarmUpRule {
 
     /** The rule of a setting. */
     public static WarmUpRule of(Setting setting) {
-        return setting.parameters().design().warmsUpWithin() ? WITHIN : BEFORE;
+        return setting.workload().design().warmsUpWithin() ? WITHIN : BEFORE;
     }
 
     static WarmUpRule parse(String text) {

@@ -80,6 +80,18 @@ class ArchitectureTest {
             .whereLayer("reports")
             .mayOnlyBeAccessedByLayers("searches");
 
+    /** A stored setting has neither. The picture of a run is drawn only where it can be run. */
+    @ArchTest
+    static final ArchRule reports_need_no_parsed_setting = noClasses()
+            .that()
+            .resideInAPackage("dev.earshot.experiments.report")
+            .and()
+            .doNotHaveSimpleName("Timeline")
+            .should()
+            .callMethod(Setting.class, "parameters")
+            .orShould()
+            .callMethod(Setting.class, "protocol");
+
     @ArchTest
     static final ArchRule statistics_and_plots_know_nothing_of_protocols = noClasses()
             .that()

@@ -7,6 +7,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.Ranking;
@@ -65,11 +66,9 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         figures.putAll(RuntimeHelp.resultKeys(summary.origins()));
         Map<String, Object> data = new LinkedHashMap<>(summary.data());
         data.put("environment", environment);
-        String text = (broken
-                        ? refutation.orElse(
-                                "REFUTED  a claim was false in a run on Akka of an earlier attempt, which is not kept;"
-                                        + " the same experiment with another --out may show one\n")
-                        : "")
+        String text = summary.broken()
+                        .map(run -> refutation.orElseGet(() -> unkept(run)))
+                        .orElse("")
                 + text();
         List<ObservedRunVerdicts> accounts = broken ? List.of() : accounts();
         String unchecked = Stream.concat(
@@ -82,18 +81,30 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return new Answer(Exit.ofCode(outcome.exitCode()), text + unchecked, data, figures);
     }
 
+    /** What is said of a run with a false claim that cannot be shown. */
+    private String unkept(Run run) {
+        return "REFUTED  a claim was false in "
+                + (summary.experiment().settings().get(run.setting()).workload().real()
+                        ? "a run on Akka of an earlier attempt"
+                        : "run " + run.repetition() + " of setting " + run.setting())
+                + ", which is not kept; the same experiment with another --out may show one\n";
+    }
+
     private OverallOutcome ofInstances() {
         if (summary.sum(Metric.BROKEN) > 0) {
             return OverallOutcome.REFUTED;
         }
-        return undecidedSettings() > 0 || summary.sum(Metric.DECIDED) == 0
+        return undecidedSettings() > 0
+                        || summary.sum(Metric.DECIDED) == 0
+                        || !summary.lacking().isEmpty()
                 ? OverallOutcome.UNDECIDED
                 : OverallOutcome.HOLDS;
     }
 
-    /** One for each algorithm, over all its settings. */
+    /** One for each algorithm that is here, over all its settings. */
     private List<ObservedRunVerdicts> accounts() {
         return summary.settings().stream()
+                .filter(it -> it.setting().algorithm().isPresent())
                 .collect(Collectors.groupingBy(
                         it -> it.setting().texts().get(Key.PROTOCOL), LinkedHashMap::new, Collectors.toList()))
                 .values()
@@ -104,7 +115,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
 
     /** Stored runs count monitored rounds, not claims. Some instance of a run had at least the mean number of rounds. */
     static ObservedRunVerdicts account(List<SettingSummary> settings) {
-        Protocol<?> protocol = settings.get(0).setting().protocol();
+        Protocol<?> protocol = settings.get(0).setting().algorithm().orElseThrow();
         int rounds = settings.stream()
                 .flatMap(setting -> setting.runs().stream())
                 .map(Run::measured)
@@ -246,10 +257,16 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + "  " + summary.rules() + "\n"
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
-                + undecidedNote() + origins() + "  report:  "
+                + undecidedNote()
+                + summary.lacking().stream()
+                        .map(sentence -> "  undecided: " + sentence + "\n")
+                        .collect(Collectors.joining())
+                + origins() + "  report:  "
                 + folder.resolve("report.html")
                 + "\n"
-                + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n" : "");
+                + (summary.experiment().instanceRows() && summary.lacking().isEmpty()
+                        ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n"
+                        : "");
     }
 
     /** The heading of a column with the statistic and its interval. */
@@ -270,13 +287,17 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     /** A line for each algorithm, with the hash and the origin of its classes. */
     private String origins() {
         return summary.experiment().settings().stream()
-                .map(setting -> "  " + setting.protocol().name() + ": "
-                        + AnswerFormat.classes(
-                                environment.get(CONTENT_OF + setting.texts().get(Key.PROTOCOL)),
-                                setting.protocol().origin())
-                        + "\n")
+                .flatMap(setting -> origin(setting).stream())
                 .distinct()
                 .collect(Collectors.joining());
+    }
+
+    private Optional<String> origin(Setting setting) {
+        Optional<String> hash =
+                Optional.ofNullable(environment.get(CONTENT_OF + setting.texts().get(Key.PROTOCOL)));
+        return setting.algorithm()
+                .flatMap(algorithm -> hash.map(
+                        it -> "  " + algorithm.name() + ": " + AnswerFormat.classes(it, algorithm.origin()) + "\n"));
     }
 
     static String table(List<List<String>> rows) {

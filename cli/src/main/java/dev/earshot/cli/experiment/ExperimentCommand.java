@@ -11,33 +11,34 @@ import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.SettingOptions;
-import dev.earshot.cli.options.Version;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
-import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.report.StoredSummary;
 import dev.earshot.cli.shard.MergeCommand;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
-import dev.earshot.cli.shard.ShardProvenance;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.Shardable;
+import dev.earshot.cli.sources.CompilationException;
+import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
-import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.OutdatedPlots;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
+import dev.earshot.experiments.run.FolderRefusedException;
 import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.run.ShardedExperiment;
 import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.IOException;
@@ -132,51 +133,82 @@ public final class ExperimentCommand extends Question implements Shardable {
         Path relative = folder != null
                 ? folder
                 : Path.of("target", "earshot", Experiment.nameIn(text.entries()).replaceAll("[^\\w-]+", "-"));
-        Experiment experiment = shards.isPresent()
-                ? ExperimentLoader.stored(console, classPath, text)
-                : shard.isPresent() || replaces
-                        ? ExperimentLoader.read(console, classPath, text)
-                        : ExperimentLoader.continuing(console, classPath, text, relative);
-        SettingOptions.noteFilesRead(console, experiment);
-
-        if (shard.isPresent()) {
-            // shards name these keys, since a merge takes their absence for the former defaults
-            List<SettingLine> named = LegacyDefaults.under(
-                    LegacyDefaults.ALL.stream()
-                            .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
-                            .toList(),
-                    WarmUpRule.BEFORE.under(text.entries()));
-            return shard(
-                    console,
-                    ExperimentShards.making(experiment, shard.get().count()),
-                    text.with(named),
-                    shard.get(),
-                    relative);
-        } else if (shards.isPresent()) {
-            return merged(console, experiment, text, shards.get(), relative);
+        try {
+            if (shard.isPresent()) {
+                return shard(console, text, shard.get(), relative);
+            }
+            StudyReport report = new StudyReport(console, classPath, relative, undecided);
+            return shards.isPresent() ? merged(console, text, shards.get(), report) : whole(console, text, report);
+        } catch (UncheckedIOException e) {
+            throw new InputException(
+                    e.getMessage() + ": " + Recordings.why(e.getCause()) + "; name another folder with --out", e);
         }
-        RepeatFolder repeat = RepeatFolder.of(console, Optional.ofNullable(file), settings, text);
-        return whole(console, experiment, completed(repeat, console, experiment, text), relative);
     }
 
-    private RepeatFolder completed(RepeatFolder repeat, Console console, Experiment experiment, StudyText text) {
-        return repeat.with(experiment, text, classPath.get(console))
-                .with(
-                        "--undecided",
-                        undecided == 0
-                                ? List.of()
-                                : spec.findOption("--undecided").stringValues());
+    private RepeatFolder repeatFolder(Console console, StudyText text) {
+        return RepeatFolder.of(console, Optional.ofNullable(file), settings, text);
     }
 
-    private Answer whole(Console console, Experiment experiment, RepeatFolder repeat, Path relative)
+    private RepeatFolder withOptions(RepeatFolder repeat) {
+        return repeat.with(
+                "--undecided",
+                undecided == 0 ? List.of() : spec.findOption("--undecided").stringValues());
+    }
+
+    /** Adds what the folder lacks. Where another Earshot made its runs and this one cannot, it reports what is there. */
+    private Answer whole(Console console, StudyText text, StudyReport report) throws InterruptedException {
+        Path out = console.resolve(report.folder());
+        boolean continues = !replaces && Origin.hasStudy(out);
+        Optional<StoredFolder> stored = Optional.empty();
+        if (continues) {
+            console.folders().take(console, report.folder(), "--out");
+            stored = StoredFolder.read(console, classPath, text, out);
+        }
+        if (stored.isPresent() && stored.get().answers() && !stored.get().gainsByRuns()) {
+            return stored.get()
+                    .report(
+                            console,
+                            report,
+                            (experiment, classes) ->
+                                    withOptions(repeatFolder(console, text).with(experiment, text, classes)));
+        }
+        Experiment experiment;
+        try {
+            experiment = continues
+                    ? ExperimentLoader.continuing(console, classPath, text, report.folder())
+                    : ExperimentLoader.read(console, classPath, text);
+        } catch (BadExperimentException | InputException | CompilationException | ProtocolException e) {
+            // a value that the folder does not have may simply be wrong
+            return stored.filter(it -> it.answers() || (it.isUpgraded() && it.hasSameValues()))
+                    .orElseThrow(() -> e)
+                    .reportInstead(console, report, e.getMessage());
+        }
+        if (!continues) {
+            console.folders().take(console, report.folder(), "--out");
+        }
+        try {
+            return ran(console, experiment, text, report);
+        } catch (FolderRefusedException e) {
+            return stored.filter(StoredFolder::isUpgraded)
+                    .orElseThrow(() -> e)
+                    .reportInstead(console, report, e.reason());
+        }
+    }
+
+    private Answer ran(Console console, Experiment experiment, StudyText text, StudyReport report)
             throws InterruptedException {
-        return reported(
-                console, experiment, repeat, relative, environment(console, experiment, Origin.machine()), out -> {
-                    if (replaces) {
-                        discard(out);
-                    }
-                    return swept(console, out, progress -> sweep(console, experiment, out, progress));
-                });
+        SettingOptions.noteFilesRead(console, experiment);
+        RepeatFolder repeat = repeatFolder(console, text).with(experiment, text, classPath.get(console));
+        Path out = console.resolve(report.folder());
+        if (replaces) {
+            discard(out);
+        }
+        List<Run> runs = swept(console, out, progress -> sweep(console, experiment, out, progress));
+        withOptions(repeat).write(out, StudyReport.version());
+        noteDown(console, runs);
+        Answer answer = report.write(Summary.of(experiment, runs), environment(console, experiment, Origin.machine()));
+        writeRows(console, experiment, runs, out);
+        return answer;
     }
 
     private static void discard(Path out) {
@@ -184,7 +216,7 @@ public final class ExperimentCommand extends Question implements Shardable {
             if (Origin.hasStudy(out)) {
                 OutdatedPlots.delete(out);
                 Files.deleteIfExists(out.resolve("report.html"));
-                Files.deleteIfExists(out.resolve("summary.json"));
+                Files.deleteIfExists(out.resolve(StoredSummary.FILE));
                 ExperimentRunner.discard(out);
             }
         } catch (IOException e) {
@@ -198,8 +230,16 @@ public final class ExperimentCommand extends Question implements Shardable {
         List<Run> with(T given) throws InterruptedException;
     }
 
-    private Answer shard(Console console, ExperimentShards records, StudyText text, Shard shard, Path out)
-            throws InterruptedException {
+    private Answer shard(Console console, StudyText given, Shard shard, Path out) throws InterruptedException {
+        Experiment experiment = ExperimentLoader.read(console, classPath, given);
+        SettingOptions.noteFilesRead(console, experiment);
+        ExperimentShards records = ExperimentShards.making(experiment, shard.count());
+        // shards name these keys, since a merge takes their absence for the former defaults
+        StudyText text = given.with(LegacyDefaults.under(
+                LegacyDefaults.ALL.stream()
+                        .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
+                        .toList(),
+                WarmUpRule.BEFORE.under(given.entries())));
         try (ShardWriter attempt =
                 new ShardWriter(console, records.study(spec, text, console.directory()), shard, out)) {
             List<Run> runs =
@@ -210,58 +250,49 @@ public final class ExperimentCommand extends Question implements Shardable {
         }
     }
 
-    private Answer merged(Console console, Experiment experiment, StudyText text, ShardSet shards, Path relative)
-            throws InterruptedException {
+    /** The figures are those of the shards. Only the code that made them repeats the runs that the report shows. */
+    private Answer merged(Console console, StudyText text, ShardSet shards, StudyReport report) {
+        StudyText named = ExperimentLoader.withFormerDefaults(text);
+        Map<String, String> hashes = shards.study().contents();
+        boolean isUpgraded = !shards.areOf(ShardedExperiment.code());
+        StoredExperiment stored = new StoredExperiment(console, classPath, named, hashes, isUpgraded, any -> false);
+        boolean repeats = !isUpgraded && stored.obstacle().isEmpty();
+        Experiment experiment = repeats ? ExperimentLoader.read(console, classPath, named) : stored.experiment();
         ExperimentShards records = ExperimentShards.merging(experiment, shards);
-        ShardProvenance provenance =
-                shards.compare(console, records.study(spec, text, console.directory()), records::isCode);
         Map<String, String> environment = environment(console, experiment, records.machine());
-        if (provenance != ShardProvenance.THIS_EARSHOT) {
+        if (repeats) {
+            SettingOptions.noteFilesRead(console, experiment);
+        } else {
+            shards.noteUnrepeated(console, isUpgraded ? stored.doubt() : stored.obstacle());
+            environment.keySet().removeIf(name -> name.startsWith(ExperimentAnswer.CONTENT_OF));
             environment.put(
                     "merged by", environment.put("earshot", shards.study().earshot()));
-            records.origins(shards).forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
+            hashes.forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
         }
-        RepeatFolder repeat = completed(RepeatFolder.of(console, text), console, experiment, text);
-        return reported(console, experiment, repeat, relative, environment, out -> {
-            try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
-                return records.merge(
-                        shards, provenance, out, localThreads(), (done, all, earlier) -> bar.at(done, all, "runs"));
-            }
-        });
-    }
-
-    /** @param inFolder puts all runs into the folder */
-    private Answer reported(
-            Console console,
-            Experiment experiment,
-            RepeatFolder repeat,
-            Path relative,
-            Map<String, String> environment,
-            Runs<Path> inFolder)
-            throws InterruptedException {
-        console.folders().take(console, relative, "--out");
-        Path out = console.resolve(relative);
-        try {
-            List<Run> runs = inFolder.with(out);
-            repeat.write(out, environment.get("earshot"));
-            noteDown(console, runs);
-            Summary summary = Summary.of(experiment, runs);
-            ExperimentReport.write(summary, out, environment);
-            Answer answer = new ExperimentAnswer(summary, undecided, relative, environment)
-                    .answer(kept(classPath, console, summary));
-            ExperimentReport.replace(out.resolve("summary.json"), AnswerFormat.JSON.write("experiment", answer));
-            // a file of an earlier attempt would number the settings wrongly once values are added
-            if (experiment.instanceRows() || Files.exists(out.resolve(InstanceCsv.FILE))) {
-                writeRows(console, experiment, runs, out);
-            }
-            return answer;
-        } catch (UncheckedIOException e) {
-            throw new InputException(
-                    e.getMessage() + ": " + Recordings.why(e.getCause()) + "; name another folder with --out", e);
+        RepeatFolder repeat = stored.obstacle().isEmpty()
+                ? RepeatFolder.of(console, text).with(experiment, text, stored.classes())
+                : RepeatFolder.of(console, text).withoutFiles(experiment, text);
+        console.folders().take(console, report.folder(), "--out");
+        Path out = console.resolve(report.folder());
+        List<Run> runs = records.merge(shards, out);
+        withOptions(repeat).write(out, environment.get("earshot"));
+        noteDown(console, runs);
+        Summary summary = Summary.of(experiment, runs).lacking(stored.lacking());
+        if (repeats || (records.isReal() && !InstanceCsv.covers(experiment, runs, out))) {
+            writeRows(console, experiment, runs, out);
         }
+        if (!repeats && experiment.instanceRows() && !InstanceCsv.covers(experiment, runs, out)) {
+            summary = summary.lacking(List.of("shards keep no rows of simulated runs, so they are missing from "
+                    + InstanceCsv.FILE + "; merge with the release, classes and files that made the shards"));
+        }
+        return report.write(summary, environment);
     }
 
     private static void writeRows(Console console, Experiment experiment, List<Run> runs, Path out) {
+        // a file of an earlier attempt would number the settings wrongly once values are added
+        if (!experiment.instanceRows() && !Files.exists(out.resolve(InstanceCsv.FILE))) {
+            return;
+        }
         int missing;
         try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
             missing = InstanceCsv.write(
@@ -333,9 +364,9 @@ public final class ExperimentCommand extends Question implements Shardable {
     static Optional<String> kept(ClassPathOption classPath, Console console, Summary summary) {
         return summary.broken().flatMap(run -> {
             Setting setting = summary.experiment().settings().get(run.setting());
-            boolean real = setting.parameters().real();
+            boolean real = setting.workload().real();
             return ExperimentRunner.broken(setting, run)
-                    .map(broken -> kept(classPath, console, setting.protocol(), broken.trace(), real));
+                    .map(broken -> kept(classPath, console, setting.algorithm().orElseThrow(), broken.trace(), real));
         });
     }
 
@@ -351,16 +382,16 @@ public final class ExperimentCommand extends Question implements Shardable {
     private static Map<String, String> environment(
             Console console, Experiment experiment, Map<String, String> machine) {
         Map<String, String> environment = new LinkedHashMap<>();
-        environment.put("earshot", new Version().getVersion()[0].substring("earshot ".length()));
+        environment.put("earshot", StudyReport.version());
         environment.put("commit", Commit.of(console.directory()).orElse("unknown"));
         environment.putAll(machine);
         experiment.origins().forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
         for (Setting setting : experiment.settings()) {
-            environment.put(
-                    "origin of " + setting.protocol().type().getName(),
-                    setting.protocol().origin());
+            setting.algorithm()
+                    .ifPresent(it -> environment.put("origin of " + it.type().getName(), it.origin()));
         }
         experiment.settings().stream()
+                .filter(Setting::isRunnable)
                 .flatMap(setting -> setting.filesRead().stream())
                 .distinct()
                 .reduce((first, second) -> first + " | " + second)

@@ -38,36 +38,43 @@ final class ExperimentLoader {
         return read(console, classPath, text, DelayFileRules.NEW_STUDY);
     }
 
-    /** The experiment of shards. Those from before 0.6.0 name no rules. */
-    static Experiment stored(Console console, ClassPathOption classPath, StudyText text) {
-        return read(
-                console,
-                classPath,
-                text.with(LegacyDefaults.under(LegacyDefaults.ALL, WarmUpRule.WITHIN.under(text.entries()))),
-                text.names(Key.RULES) ? DelayFileRules.STORED_STUDY : DelayFileRules.RELEASE_0_5);
+    /** The keys of shards, with the defaults of the releases that did not name them. */
+    static StudyText withFormerDefaults(StudyText text) {
+        return text.with(LegacyDefaults.under(LegacyDefaults.ALL, WarmUpRule.WITHIN.under(text.entries())));
     }
 
-    /** The experiment to run into a folder. A study that is there keeps the defaults and delays that it was made with. */
+    /** The text, with the defaults that the study in the folder was made with. */
+    static StudyText withDefaultsOf(Path folder, StudyText text) {
+        List<SettingLine> entries =
+                Origin.warmsUpWithin(folder) ? WarmUpRule.WITHIN.under(text.entries()) : text.entries();
+        return text.with(LegacyDefaults.under(keptDefaults(folder, text), entries));
+    }
+
+    private static List<Map.Entry<Key, String>> keptDefaults(Path folder, StudyText text) {
+        return LegacyDefaults.ALL.stream()
+                .filter(it -> !text.names(it.getKey()) && Origin.has(folder, it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    /** Where delay files are looked for, in this order. */
+    static List<Path> directories(Console console, StudyText text) {
+        return List.of(console.directory(), console.resolve(text.folder()));
+    }
+
+    /** The experiment to run into the folder of a study, which keeps the defaults and delays that it was made with. */
     static Experiment continuing(Console console, ClassPathOption classPath, StudyText text, Path folder) {
         Path out = console.resolve(folder);
-        if (!Origin.hasStudy(out)) {
-            return read(console, classPath, text);
-        }
-        List<Map.Entry<Key, String>> kept = LegacyDefaults.ALL.stream()
-                .filter(it -> !text.names(it.getKey()) && Origin.has(out, it.getKey(), it.getValue()))
-                .toList();
-        List<SettingLine> entries =
-                Origin.warmsUpWithin(out) ? WarmUpRule.WITHIN.under(text.entries()) : text.entries();
+        List<Map.Entry<Key, String>> kept = keptDefaults(out, text);
         Experiment experiment = read(
                 console,
                 classPath,
-                text.with(LegacyDefaults.under(kept, entries)),
+                withDefaultsOf(out, text),
                 kept.contains(Map.entry(Key.RULES, Key.RULES.ifUnnamed()))
                         ? DelayFileRules.RELEASE_0_5
                         : DelayFileRules.STORED_STUDY);
         if (!Origin.hasFilesOf(out, experiment)) {
             // a file that the stored runs did not read gets the checks of a new study
-            experiment = read(console, classPath, text.with(LegacyDefaults.under(kept, entries)));
+            experiment = read(console, classPath, withDefaultsOf(out, text));
         }
         for (Map.Entry<Key, String> former : kept) {
             console.err()
@@ -87,8 +94,8 @@ final class ExperimentLoader {
         classes.checkClassesIn(text.entries());
         Experiment experiment = Experiment.of(
                 text.entries(),
-                (name, n) -> protocol(name, n, classes),
-                new Models(classes.loader(), List.of(console.directory(), console.resolve(text.folder())), rules));
+                (name, n) -> protocolOfValue(name, n, classes),
+                new Models(classes.loader(), directories(console, text), rules));
         experiment
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(
@@ -130,8 +137,20 @@ final class ExperimentLoader {
         }
     }
 
-    /** An algorithm with parameters in parentheses. */
-    private static Protocol<?> protocol(String text, int n, ClassPath classes) {
+    private static Protocol<?> protocolOfValue(String text, int n, ClassPath classes) {
+        try {
+            return protocol(text, n, classes);
+        } catch (InputException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * An algorithm with parameters in parentheses.
+     *
+     * @throws InputException if there is none
+     */
+    static Protocol<?> protocol(String text, int n, ClassPath classes) {
         String name = StudyText.protocolName(text);
         int open = text.indexOf('(', name.length());
         List<String> parameters = new ArrayList<>();
@@ -140,12 +159,7 @@ final class ExperimentLoader {
                 parameters.add(parameter.strip());
             }
         }
-        try {
-            Class<?> type = Protocols.find(name, classes);
-            return Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
-
-        } catch (InputException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        Class<?> type = Protocols.find(name, classes);
+        return Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
     }
 }

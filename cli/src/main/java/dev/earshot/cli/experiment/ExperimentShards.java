@@ -1,15 +1,12 @@
 package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.shard.ShardProvenance;
 import dev.earshot.cli.shard.ShardRecord;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.StudyIdentity;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.SettingLine;
-import dev.earshot.experiments.latency.DelayFile;
-import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Origin;
@@ -32,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -50,9 +45,6 @@ final class ExperimentShards {
 
     /** A longer trace might not fit in a line of the file once it is escaped. */
     private static final int MAX_TRACE = 600_000;
-
-    /** Of another Earshot's shards, the first run of this many settings is repeated. */
-    private static final int CHECKED = 16;
 
     private final Experiment experiment;
     private final ShardedExperiment sharded;
@@ -83,8 +75,11 @@ final class ExperimentShards {
         Map<String, String> machine = new LinkedHashMap<>(Origin.machine());
         shards.study().under(MACHINE).forEach((name, values) -> machine.put(name, String.join(" ", values)));
         List<String> stored = shards.study().facts().getOrDefault(METRICS, List.of());
-        return new ExperimentShards(
-                experiment, shards.count(), machine, Measurements.canRead(stored) ? stored : Measurements.COLUMNS);
+        if (!Measurements.canRead(stored)) {
+            throw new InputException("the shards have other measurements than this Earshot knows; merge with Earshot "
+                    + shards.study().earshot());
+        }
+        return new ExperimentShards(experiment, shards.count(), machine, stored);
     }
 
     /** The keys that the shards were given, so that the merge needs no experiment file. */
@@ -104,6 +99,11 @@ final class ExperimentShards {
         } catch (InvalidPathException e) {
             throw new InputException("the shards name the folder '" + folder + "', which is not a valid path here", e);
         }
+    }
+
+    /** Whether some runs are in real time. */
+    boolean isReal() {
+        return sharded.isReal();
     }
 
     /** Where real-time runs were measured; this machine if there are none. */
@@ -145,53 +145,18 @@ final class ExperimentShards {
         return runs;
     }
 
-    /** Whether a name among the origins of the experiment is that of a protocol or a model, and not of a file. */
-    boolean isCode(String name) {
-        return !DelayFile.isNamedBy(name);
-    }
-
-    /** The hashes that the experiment's code and files had when the shards were made. */
-    Map<String, String> origins(ShardSet shards) {
-        Map<String, String> origins = new LinkedHashMap<>(experiment.origins());
-        origins.replaceAll((name, here) -> shards.study().content(name));
-        return origins;
-    }
-
     /** Writes the runs of all shards to the folder; these runs. */
-    List<Run> merge(
-            ShardSet shards, ShardProvenance provenance, Path folder, int threads, ExperimentRunner.Progress progress)
-            throws InterruptedException {
+    List<Run> merge(ShardSet shards, Path folder) {
         List<Run> stored = new ArrayList<>();
         for (int index = 0; index < shards.count(); index++) {
             int shard = index;
             shards.records(shard, record -> read(record, shard, stored));
         }
         List<Run> runs = sharded.merge(stored);
-        sharded.firstChanged(checked(runs, provenance), threads, progress).ifPresent(run -> {
-            throw shards.changed("run " + run.repetition() + " of setting " + run.setting()
-                    + " has different figures here than in the shards");
-        });
         // under the hashes of the shards, so that other code does not continue the folder unchecked
-        sharded.write(runs, folder, machine, shards.study().code(), origins(shards));
+        sharded.write(
+                runs, folder, machine, shards.study().code(), shards.study().contents());
         return runs;
-    }
-
-    /** The runs that are repeated as a check. */
-    private List<Run> checked(List<Run> runs, ShardProvenance provenance) {
-        Predicate<Run> simulated =
-                run -> !experiment.settings().get(run.setting()).parameters().real();
-        return switch (provenance) {
-            case THIS_EARSHOT -> List.of();
-            case OTHER_EARSHOT -> {
-                Summary summary = Summary.of(experiment, runs);
-                Stream<Run> shown = Stream.concat(summary.broken().stream(), summary.drawn().stream());
-                Stream<Run> first = runs.stream()
-                        .filter(simulated.and(run -> run.repetition() == 0))
-                        .limit(CHECKED);
-                yield Stream.concat(first, shown.filter(simulated)).toList();
-            }
-            case OTHER_CLASSES -> runs.stream().filter(simulated).toList();
-        };
     }
 
     private void write(Run run, ShardWriter attempt) {
@@ -253,8 +218,9 @@ final class ExperimentShards {
         for (int left = record.count(); left > 0; left--) {
             down.add(Pid.of(record.count()));
         }
-        Protocol<?> protocol = experiment.settings().get(setting).protocol();
-        Optional<BrokenRun> broken = record.optional().flatMap(trace -> executed(protocol, trace));
+        Optional<Protocol<?>> algorithm = experiment.settings().get(setting).algorithm();
+        Optional<BrokenRun> broken =
+                record.optional().flatMap(trace -> algorithm.flatMap(protocol -> executed(protocol, trace)));
         return new Run(setting, repetition, seed, measured, broken, down);
     }
 

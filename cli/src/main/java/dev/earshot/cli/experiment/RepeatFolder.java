@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,6 +67,24 @@ final class RepeatFolder {
         return folder;
     }
 
+    /** Whether all of the user's classes are compiled from sources that the study in the folder has copied. */
+    static boolean hasSourcesOf(ClassPath classes, Path results) {
+        if (classes.compiledSources().isEmpty() || !classes.entries().stream().allMatch(SourceFile::isNamedBy)) {
+            return false;
+        }
+        try {
+            Set<String> copied = RepeatScript.hashes(results.resolve(NAME).resolve(SCRIPT));
+            for (Path source : classes.compiledSources()) {
+                if (!copied.contains(ContentHash.of(source))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Adds the sources and delay files of the experiment, and the defaults that it has taken. */
     RepeatFolder with(Experiment experiment, StudyText text, ClassPath classes) {
         addDefaults(experiment, text);
@@ -79,6 +98,13 @@ final class RepeatFolder {
             }
         }
         inputs.missing().forEach(name -> remarks.add("It reads " + name + ", which could not be copied."));
+        return this;
+    }
+
+    /** Adds the defaults of a study whose classes or files are not here, or may not be those of its runs. */
+    RepeatFolder withoutFiles(Experiment experiment, StudyText text) {
+        addDefaults(experiment, text);
+        remarks.add("The classes and delay files that made its runs are not copied.");
         return this;
     }
 

@@ -28,10 +28,15 @@ public final class ProtocolOptions {
      * @throws InputException if there is none, or its parameters do not allow such a group
      */
     public Protocol<?> load(Console console, int n) {
-        Class<?> type = Protocols.find(name, classPath.get(console, name));
-        Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
+        Protocol<?> protocol = make(console, n);
         Protocols.noteOverridden(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;
+    }
+
+    /** The same without the checks that execute the algorithm. */
+    public Protocol<?> make(Console console, int n) {
+        Class<?> type = Protocols.find(name, classPath.get(console, name));
+        return Protocols.make(type, parameters.values(type, n), n);
     }
 }

@@ -7,7 +7,6 @@ import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
-import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -77,18 +76,6 @@ public final class SettingOptions {
             Protocol<?> algorithm,
             int n,
             boolean synchronous) {
-        return setting(spec, console, protocol, algorithm, n, synchronous, DelayFileRules.NEW_STUDY);
-    }
-
-    /** The same, with these rules for delay files. */
-    public static Setting setting(
-            CommandSpec spec,
-            Console console,
-            ProtocolOptions protocol,
-            Protocol<?> algorithm,
-            int n,
-            boolean synchronous,
-            DelayFileRules rules) {
         List<SettingLine> entries = new ArrayList<>();
         entries.add(entry(Key.PROTOCOL, algorithm.name()));
         entries.add(entry(Key.N, "" + n));
@@ -104,7 +91,7 @@ public final class SettingOptions {
         }
         ClassPath classes = protocol.classPath.get(console);
         classes.checkClassesIn(entries);
-        Models models = new Models(classes.loader(), List.of(console.directory()), rules);
+        Models models = new Models(classes.loader(), console.directory());
         Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);
         noteFilesRead(console, experiment);
         return experiment.onlySetting();

@@ -13,11 +13,13 @@ import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.ShardedSeries;
+import dev.earshot.cli.shard.StoredAlgorithm;
 import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.experiments.worker.SamplerText;
 import dev.earshot.runtime.notation.Nearest;
@@ -31,8 +33,11 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.explore.ValuesNeeded;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -128,7 +133,37 @@ public final class SampleCommand extends Question implements Shardable {
         if (sharding.shard(spec).isEmpty()) {
             RunFiles.takeIfNamed(console, folder);
         }
-        return sampled(console, protocol.load(console, group.n));
+        Optional<ShardSet> shards = sharding.merged();
+        return shards.isPresent() ? merged(console, shards.get()) : sampled(console, protocol.load(console, group.n));
+    }
+
+    /** The figures are those of the shards. Only the code that made them repeats the run that failed. */
+    private Answer merged(Console console, ShardSet shards) throws InterruptedException {
+        boolean isUpgraded = !shards.areOf(SampledRunSeries.CODE);
+        StoredAlgorithm found = StoredAlgorithm.of(shards, isUpgraded, () -> protocol.make(console, group.n));
+        if (!isUpgraded
+                && found.protocol()
+                        .filter(it -> shards.otherContent(SampledRunSeries.study(spec, it))
+                                .isEmpty())
+                        .isPresent()) {
+            return sampled(console, protocol.load(console, group.n));
+        }
+        shards.noteUnrepeated(console, Optional.of(found.obstacle()).filter(any -> !isUpgraded));
+        List<Sample> stretches = new ArrayList<>();
+        Optional<ShardedSeries.Failure> failure = ShardedSeries.read(
+                shards,
+                OptionalInt.empty(),
+                (first, runs, figures) -> stretches.add(SampledRunSeries.stored(runs, figures)));
+        Sample sample = stretches.stream()
+                .reduce(Sample::then)
+                .orElse(new Sample(group.n, 0, 0, Optional.empty(), Map.of(), Set.of(), List.of(), List.of()));
+        // no shard has the steered runs and those with outages, so they are new runs here too
+        return found.protocol()
+                .filter(any -> failure.isEmpty())
+                .map(algorithm -> completed(console, algorithm, sampler(console, algorithm), sample))
+                .filter(answer -> answer.exit() == Exit.REFUTED)
+                .orElseGet(
+                        () -> new StoredSeriesAnswer(spec, protocol, group.n, seed, shards, found).of(sample, failure));
     }
 
     private <P extends RoundProcess<?, ?>> Answer sampled(Console console, Protocol<P> algorithm)
@@ -139,21 +174,36 @@ public final class SampleCommand extends Question implements Shardable {
                     + ", which cannot be generated; sample supports integers, booleans, strings, enums, a type"
                     + " parameter, and records and options of these");
         }
-        Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
-        int perRun = length == null ? usualLength(algorithm) : length;
-        int runs = (rounds - 1) / perRun + 1;
-        ValuesNeeded needed = ValuesNeeded.of(algorithm, group.n, Set.of());
-        int drawn = values == null ? needed.usual() : values;
-        needed.note(drawn).ifPresent(note -> console.err().println("note: " + note));
-        SamplerText sampler = new SamplerText(drawn, perRun, seed, Optional.ofNullable(under));
+        // a wrong predicate is refused before any run
+        Optional.ofNullable(under).ifPresent(SampleCommand::predicate);
+        int runs = (rounds - 1) / perRun(algorithm) + 1;
+        SamplerText sampler = sampler(console, algorithm);
         Optional<Shard> shard = sharding.shard(spec);
         if (shard.isPresent()) {
             SampledRunSeries series = new SampledRunSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
             return ShardedSeries.run(console, SampledRunSeries.study(spec, algorithm), shard.get(), folder, series);
         }
         Sample sample = sharding.merged().isPresent()
-                ? merged(console, sharding.merged().get(), algorithm, sampler, runs)
+                ? summed(sharding.merged().get(), algorithm, sampler, runs)
                 : sample(console, algorithm, sampler, runs);
+        return completed(console, algorithm, sampler, sample);
+    }
+
+    private int perRun(Protocol<?> algorithm) {
+        return length == null ? usualLength(algorithm) : length;
+    }
+
+    private SamplerText sampler(Console console, Protocol<?> algorithm) {
+        ValuesNeeded needed = ValuesNeeded.of(algorithm, group.n, Set.of());
+        int drawn = values == null ? needed.usual() : values;
+        needed.note(drawn).ifPresent(note -> console.err().println("note: " + note));
+        return new SamplerText(drawn, perRun(algorithm), seed, Optional.ofNullable(under));
+    }
+
+    /** Adds the runs that follow the independent ones. */
+    private <P extends RoundProcess<?, ?>> Answer completed(
+            Console console, Protocol<P> algorithm, SamplerText sampler, Sample sample) {
+        Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
         Optional<Sample> steered =
                 sample.failure().isPresent() ? Optional.empty() : Optional.of(steered(algorithm, sampler));
         Optional<Sample> outages = steered.filter(it -> it.failure().isEmpty() && hasOutages(algorithm))
@@ -191,9 +241,9 @@ public final class SampleCommand extends Question implements Shardable {
                 .sampleOutages(Math.min(budget, MOST_FURTHER_ROUNDS), this::isInterrupted);
     }
 
-    private Sample merged(Console console, ShardSet shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
+    private Sample summed(ShardSet shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
         SampledRunSeries series = new SampledRunSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
-        ShardedSeries.merge(console, shards, SampledRunSeries.study(spec, algorithm), series);
+        ShardedSeries.merge(shards, series);
         return series.sum();
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** The runs of a sampler, for shards. */
 @NullMarked
 final class SampledRunSeries implements RunSeries {
-    private static final String CODE = CodeIdentity.ofEarshot(SamplerText.class);
+    static final String CODE = CodeIdentity.ofEarshot(SamplerText.class);
     private static final int LEAST_STRETCH = 256;
 
     /** The sampler skips all earlier runs for each stretch; it is to skip at most this many for one that it makes. */
@@ -104,8 +104,8 @@ final class SampledRunSeries implements RunSeries {
         return figures.build();
     }
 
-    @Override
-    public boolean add(int first, int runs, ShardRecord figures) {
+    /** The runs of a record. */
+    static Sample stored(int runs, ShardRecord figures) {
         int n = figures.count();
         long rounds = figures.number();
         Map<String, Long> held = figures.counts();
@@ -116,7 +116,12 @@ final class SampledRunSeries implements RunSeries {
             terminations.add(new Sample.Exercised(
                     figures.text(), figures.count(), figures.count(), figures.count(), figures.optional()));
         }
-        add(new Sample(n, runs, rounds, Optional.empty(), held, reached, unreached, terminations));
+        return new Sample(n, runs, rounds, Optional.empty(), held, reached, unreached, terminations);
+    }
+
+    @Override
+    public boolean add(int first, int runs, ShardRecord figures) {
+        add(stored(runs, figures));
         return true;
     }
 

@@ -11,7 +11,6 @@ import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.report.RuntimeHelp;
-import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.sim.Episode;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,14 +47,11 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         if (all.runs() == 1) {
             Assumed.broken(all.protocol(), first.schedule())
                     .ifPresent(broken -> text.append("  note: " + broken + Assumed.CONSEQUENCE + "\n"));
-        } else if (all.brokenAssumptions() > 0) {
-            text.append("  note: " + Words.count(all.brokenAssumptions(), "run")
-                    + " broke an assumption on heard-of sets" + Assumed.CONSEQUENCE + "\n");
+        } else {
+            text.append(all.assumptionNote());
         }
         if (undecided > 0) {
-            text.append("  undecided: " + Words.count(undecided, "run") + " left a live process undecided after "
-                    + setting.texts().get(Key.LIMIT) + " of virtual time"
-                    + (all.runs() > 1 ? "; the first has seed " + (all.seed() + all.firstUndecided()) : "") + "\n");
+            text.append(all.undecidedLine(setting.texts().get(Key.LIMIT), all.seed()));
             why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
@@ -119,18 +114,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
             lines.add(Words.count(all.messages(), "message") + " sent, "
                     + all.first().counts().late() + " of them late");
         } else {
-            all.results().forEach((value, count) -> lines.add("decided " + value + " in " + Words.count(count, "run")));
-            lines.addAll(RuntimeHelp.lines(all.origins()));
-            if (all.decided() > 0) {
-                List<Long> times = all.times();
-                lines.add("the last process decided at " + millis(times.get(0)) + " to "
-                        + millis(times.get(times.size() - 1)) + ", "
-                        + millis(times.get((times.size() - 1) / 2)) + " in the median");
-                lines.add("after " + Words.rounds(all.rounds())
-                        + (all.decided() < all.runs() ? ", in the runs that were decided" : "")
-                        + (all.origins().told() > 0 ? ", not counting told results" : ""));
-            }
-            lines.add(String.format(Locale.ROOT, "%.1f messages a run", all.messages() / (double) all.runs()));
+            lines.addAll(all.lines());
         }
         lines.add(Words.held(all.looked(), "run"));
         facts.ifPresent(found -> lines.addAll(found.lines()));
@@ -164,24 +148,12 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                 : result.learnedFrom() == process
                         ? ", read from its journal"
                         : ", learned from p" + result.learnedFrom();
-        return "decided " + StateFields.show(result.value()) + how + ", at " + millis(result.at());
-    }
-
-    private static String millis(long nanos) {
-        return String.format(Locale.ROOT, "%.3f ms", nanos / 1e6);
+        return "decided " + StateFields.show(result.value()) + how + ", at " + SimulatedTotals.millis(result.at());
     }
 
     private Map<String, Object> summary(int refuted) {
-        Map<String, Object> summary = new LinkedHashMap<>();
-        summary.put("runs", all.runs());
-        summary.put("decided", all.decided());
-        summary.put("undecided", all.runs() - all.decided() - (all.failing().isPresent() ? 1 : 0));
-        summary.put("refuted", refuted);
-        summary.put("rounds", all.mostRounds());
-        summary.put("messages", all.messages());
-        Words.summarise(summary, all.looked().held(), refuted > 0);
-        summary.putAll(RuntimeHelp.resultKeys(all.origins()));
-        return summary;
+        return all.summary(
+                all.runs(), all.runs() - all.decided() - (all.failing().isPresent() ? 1 : 0), refuted);
     }
 
     private Map<String, Object> data(Optional<RunFacts> facts, Optional<Map<String, Object>> refutation) {
@@ -196,10 +168,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
             }
         });
         data.put("setting", options);
-        data.put("results", all.results());
-        data.put("origins", ToldResults.data(all.origins()));
-        data.put("meanRounds", all.decided() == 0 ? null : all.rounds().getAverage());
-        data.put("decidedNanos", all.times());
+        all.putInto(data);
         data.put("first", outcomes());
         data.put("looked", Words.data(all.looked()));
         data.put("facts", facts.map(RunAnswer::data).orElse(null));

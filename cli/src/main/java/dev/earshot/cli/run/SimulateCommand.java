@@ -20,9 +20,9 @@ import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.ShardedSeries;
-import dev.earshot.experiments.Key;
+import dev.earshot.cli.shard.StoredAlgorithm;
+import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.experiments.worker.RemoteWorkers;
@@ -35,6 +35,7 @@ import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -128,26 +129,50 @@ public final class SimulateCommand extends Question implements Shardable {
         if (!worst && !varied.isEmpty()) {
             throw new InputException("--vary widens the search of --worst; add --worst, or leave it out");
         }
+        if (sharding.merged().isPresent()) {
+            return merged(console, sharding.merged().get());
+        }
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
         if (sharding.shard(spec).isEmpty()) {
             RunFiles.takeIfNamed(console, options.folder);
         }
-        return answer(
-                console,
-                algorithm,
-                SettingOptions.setting(
-                        spec, console, protocol, algorithm, group.n, options.synchronous, delayFileRules()));
+        return answer(console, algorithm, setting(console, algorithm));
     }
 
-    /** Shards from before 0.6.0 name no rules. */
-    private DelayFileRules delayFileRules() {
-        return sharding.merged()
-                .map(shards -> shards.study().facts().containsKey("--" + Key.RULES.word())
-                        ? DelayFileRules.STORED_STUDY
-                        : DelayFileRules.RELEASE_0_5)
-                .orElse(DelayFileRules.NEW_STUDY);
+    private Setting setting(Console console, Protocol<?> algorithm) {
+        return SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous);
+    }
+
+    /** The figures are those of the shards. Only the code that made them repeats the runs that the answer shows. */
+    private Answer merged(Console console, ShardSet shards) throws InterruptedException {
+        RunFiles.takeIfNamed(console, options.folder);
+        boolean isUpgraded = !shards.areOf(SimulatedRunSeries.CODE);
+        StoredAlgorithm found = StoredAlgorithm.of(shards, isUpgraded, () -> protocol.make(console, group.n));
+        if (isUpgraded || found.protocol().isEmpty()) {
+            return stored(console, shards, found, Optional.of(found.obstacle()).filter(any -> !isUpgraded));
+        }
+        Protocol<?> algorithm = protocol.load(console, group.n);
+        Setting setting;
+        try {
+            setting = setting(console, algorithm);
+        } catch (BadExperimentException | InputException e) {
+            return stored(console, shards, found, Optional.of(e.getMessage()));
+        }
+        Optional<String> changed = shards.otherContent(SimulatedRunSeries.study(spec, setting));
+        return changed.isPresent() ? stored(console, shards, found, changed) : answer(console, algorithm, setting);
+    }
+
+    private Answer stored(Console console, ShardSet shards, StoredAlgorithm found, Optional<String> obstacle) {
+        shards.noteUnrepeated(console, obstacle);
+        SimulatedTotals all = new SimulatedTotals();
+        Optional<ShardedSeries.Failure> failure = ShardedSeries.read(
+                shards,
+                OptionalInt.of(runs),
+                (first, count, figures) ->
+                        SimulatedRunSeries.stored(count, figures).forEach(all::add));
+        return new StoredSeriesAnswer(spec, protocol, group.n, seed, shards, found).of(all, failure);
     }
 
     private <P extends RoundProcess<?, ?>> Answer answer(Console console, Protocol<P> algorithm, Setting setting)
@@ -169,9 +194,10 @@ public final class SimulateCommand extends Question implements Shardable {
             try (SimulatedRunSeries<P> series =
                     new SimulatedRunSeries<>(setting, all, runs, threads(setting), this::isInterrupted)) {
                 if (shard.isPresent()) {
-                    return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
+                    return ShardedSeries.run(
+                            console, SimulatedRunSeries.study(spec, setting), shard.get(), options.folder, series);
                 }
-                ShardedSeries.merge(console, shards.get(), series.study(spec), series);
+                ShardedSeries.merge(shards.get(), series);
             }
         } else {
             simulate(console, setting, all);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Simulated runs with consecutive seeds, for shards. */
 @NullMarked
 final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSeries, AutoCloseable {
-    private static final String CODE = CodeIdentity.ofEarshot(SingleInstance.class);
+    static final String CODE = CodeIdentity.ofEarshot(SingleInstance.class);
     private static final int STRETCH = 256;
 
     /** From this version of the format on, a record ends with the origins of its results. */
@@ -59,11 +59,11 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     }
 
     /** The study that the command asks for. */
-    StudyIdentity study(CommandSpec command) {
+    static StudyIdentity study(CommandSpec command, Setting setting) {
         // the hash of the algorithm, and after it those of delay files and users' models
         List<String> hashes = List.of(SettingText.of(setting).origin().split(" "));
         return StudyIdentity.of(command, CODE)
-                .withContent(sum.protocol().type().getName(), hashes.get(0))
+                .withContent(setting.protocol().type().getName(), hashes.get(0))
                 .withContent("delays and timeouts", String.join(" ", hashes.subList(1, hashes.size())));
     }
 
@@ -136,16 +136,6 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
         return figures.build();
     }
 
-    @Override
-    public List<String> figuresIn(int version, Stretch stretch) {
-        List<String> figures = stretch.figures();
-        return figures.subList(
-                0,
-                figures.size()
-                        - ResultOriginsColumns.NAMES.size()
-                        + originColumns(version).size());
-    }
-
     private static List<String> originColumns(int version) {
         if (version < WITH_ORIGINS) {
             return List.of();
@@ -164,8 +154,8 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
         return version < WITH_OVERRIDES ? ResultOrigins.NONE.withoutOverrides() : ResultOrigins.NONE;
     }
 
-    @Override
-    public boolean add(int first, int runs, ShardRecord figures) {
+    /** The runs of a record. */
+    static List<Brief> stored(int runs, ShardRecord figures) {
         Looked looked = new Looked(figures.number(), figures.number(), figures.number(), figures.counts());
         List<Brief> stored = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
@@ -183,6 +173,12 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
             // so are the origins
             stored.set(0, stored.get(0).with(origins(figures)));
         }
+        return stored;
+    }
+
+    @Override
+    public boolean add(int first, int runs, ShardRecord figures) {
+        List<Brief> stored = stored(runs, figures);
         for (int i = 0; i < runs; i++) {
             if (first + i > 0) {
                 sum.add(stored.get(i));

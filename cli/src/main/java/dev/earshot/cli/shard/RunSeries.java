@@ -25,17 +25,11 @@ public interface RunSeries {
 
     /**
      * Makes some runs from the first on, all before the end, without adding them to the sum. Where the stretch ends
-     * depends only on the arguments, so that a shard that was interrupted writes the same file, and a later release
-     * can check it.
+     * depends only on the arguments, so that a shard that was interrupted writes the same file.
      *
      * @throws CancellationException if the process is told to end
      */
     Stretch make(int first, int end);
-
-    /** The figures of a stretch as this version of the format stores them. */
-    default List<String> figuresIn(int version, Stretch stretch) {
-        return stretch.figures();
-    }
 
     /** Adds a stretch to the sum; false if its first run was repeated and came out differently. */
     boolean add(int first, int runs, ShardRecord figures);

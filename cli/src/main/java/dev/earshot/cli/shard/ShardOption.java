@@ -33,7 +33,8 @@ public final class ShardOption {
         return Optional.ofNullable(shard);
     }
 
-    private static boolean isGiven(CommandSpec command, String name) {
+    /** Whether the command has this option, and it has a value. */
+    public static boolean isGiven(CommandSpec command, String name) {
         OptionSpec option = command.findOption(name);
         return option != null && option.getValue() != null;
     }

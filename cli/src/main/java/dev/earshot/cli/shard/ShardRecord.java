@@ -22,6 +22,11 @@ public final class ShardRecord {
         this.fields = fields;
     }
 
+    /** What messages call its file. */
+    String file() {
+        return file;
+    }
+
     /** The version of the format that its file has. */
     public int version() {
         return version;
@@ -84,10 +89,6 @@ public final class ShardRecord {
     /** The error for a record that does not belong here. */
     public InputException unexpected() {
         return ShardFile.damaged(file, "line " + line + " is not a record of this shard");
-    }
-
-    List<String> unread() {
-        return fields.subList(next, fields.size());
     }
 
     List<String> all() {

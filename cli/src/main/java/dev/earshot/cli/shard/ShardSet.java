@@ -16,7 +16,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** All shards of one study, each whole. */
 public final class ShardSet {
@@ -145,50 +144,41 @@ public final class ShardSet {
         return Objects.requireNonNull(files.get(shard));
     }
 
-    /**
-     * Compares the code and the files here with those of the shards, since runs are repeated with them. Another Earshot
-     * is a note.
-     *
-     * @param isCode whether the content of this name may have classes, whose hash can change with Earshot's
-     * @throws InputException if they differ in more than an upgrade of Earshot explains
-     */
-    public ShardProvenance compare(Console console, StudyIdentity here, Predicate<String> isCode) {
-        List<String> differences = study().differences(here);
-        boolean upgraded = differences.contains(StudyIdentity.VERSION) || differences.contains(StudyIdentity.CODE);
-        Optional<String> classes = Optional.empty();
-        for (String fact : differences) {
-            boolean inShards = study().facts().containsKey(fact);
-            if (fact.equals(StudyIdentity.VERSION) || fact.equals(StudyIdentity.CODE)) {
-                continue;
-            } else if (upgraded && !inShards && fact.startsWith("--")) {
-                // an option that is younger than the shards, at its default
-                continue;
-            }
-            String both = study().show(fact) + ", and here is " + here.show(fact);
-            boolean ofCode = fact.startsWith(StudyIdentity.CONTENT)
-                    && isCode.test(fact.substring(StudyIdentity.CONTENT.length()));
-            // up to 0.8.0, the class of a single process's timeout was not hashed
-            if (!(upgraded && ofCode && here.facts().containsKey(fact))) {
-                throw new InputException("'" + firstName + "' was made with " + both
-                        + "; merge with the release, classes and files that made the shards");
-            }
-            classes = classes.or(() -> Optional.of(both));
-        }
-        if (!upgraded) {
-            return ShardProvenance.THIS_EARSHOT;
-        }
-        console.err()
-                .println("note: the figures are those of the Earshot " + study().earshot() + " that made the shards"
-                        + classes.map(both -> " with " + both + "; all virtual-time runs")
-                                .orElse("; a few virtual-time runs")
-                        + " are repeated as a check");
-        return classes.isPresent() ? ShardProvenance.OTHER_CLASSES : ShardProvenance.OTHER_EARSHOT;
+    /** Whether this version of Earshot made them, with the code of this hash. */
+    public boolean areOf(String code) {
+        return study().earshot().equals(StudyIdentity.version())
+                && study().code().equals(code);
     }
 
-    /** The error for a run of another Earshot that comes out differently here. */
-    public InputException changed(String what) {
-        return new InputException(what + ", so Earshot or the protocol has changed; merge with Earshot "
-                + study().earshot() + " and the classes and files that made the shards");
+    /**
+     * Compares shards of this Earshot with the study that their options give here.
+     *
+     * @return how the classes or files differ; empty if they do not
+     * @throws InputException if the options differ
+     */
+    public Optional<String> otherContent(StudyIdentity here) {
+        Optional<String> content = Optional.empty();
+        for (String fact : study().differences(here)) {
+            String both =
+                    "'" + firstName + "' was made with " + study().show(fact) + ", and here is " + here.show(fact);
+            if (!fact.startsWith(StudyIdentity.CONTENT)) {
+                throw new InputException(both + "; merge with the release, classes and files that made the shards");
+            }
+            content = content.or(() -> Optional.of(both));
+        }
+        return content;
+    }
+
+    /**
+     * Says that the answer has only what they store.
+     *
+     * @param obstacle a reason besides their release why none of their runs is repeated
+     */
+    public void noteUnrepeated(Console console, Optional<String> obstacle) {
+        console.err()
+                .println("note: the figures are those of the Earshot " + study().earshot() + " that made the shards"
+                        + obstacle.map("; none of their runs is repeated: "::concat)
+                                .orElse(""));
     }
 
     /** Hands over the records of a shard, in their order. */

@@ -6,30 +6,36 @@ import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.report.Answer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
-import java.util.function.Function;
 
 /**
  * One shard of a series: a range of consecutive runs. It stops at its first failing run and keeps only that run's
- * number. The merge repeats the first failing run of all, and ignores those after it.
+ * number. The merge ignores the runs after the first failing one of all.
  */
 public final class ShardedSeries {
     private static final String RUNS = "runs";
     private static final String FAILING = "failing";
 
-    /** Of another Earshot's shards, the stretches that begin before this run are repeated. */
-    private static final int CHECKED = 256;
+    /** The first run of all that failed, and the file that says so. */
+    public record Failure(int run, String file) {}
 
-    private final RunSeries series;
+    /** Takes the figures of consecutive runs. */
+    @FunctionalInterface
+    public interface Sum {
+        /** @param figures what is left of their record */
+        void add(int first, int runs, ShardRecord figures);
+    }
+
     private final int first;
     private final int end;
     private int next;
     private boolean failing;
 
-    private ShardedSeries(RunSeries series, Shard shard) {
-        this.series = series;
-        this.first = shard.first(series.size());
-        this.end = shard.end(series.size());
+    private ShardedSeries(int size, Shard shard) {
+        this.first = shard.first(size);
+        this.end = shard.end(size);
         this.next = first;
     }
 
@@ -37,14 +43,14 @@ public final class ShardedSeries {
     public static Answer run(Console console, StudyIdentity study, Shard shard, Path folder, RunSeries series) {
         try (ShardWriter attempt = new ShardWriter(console, study, shard, folder)) {
             try {
-                return new ShardedSeries(series, shard).run(console, attempt);
+                return new ShardedSeries(series.size(), shard).run(console, attempt, series);
             } catch (CancellationException e) {
                 throw new CancellationException(attempt.unfinished());
             }
         }
     }
 
-    private Answer run(Console console, ShardWriter attempt) {
+    private Answer run(Console console, ShardWriter attempt, RunSeries series) {
         attempt.resume(this::pass);
         boolean recorded = failing;
         try (ProgressBar progress = new ProgressBar(console, "runs", end - first)) {
@@ -67,7 +73,7 @@ public final class ShardedSeries {
             }
             attempt.finish();
         };
-        if (failing && !failsAgain(finish)) {
+        if (failing && !failsAgain(series, finish)) {
             throw unrepeatable("run " + next + " failed, and did not when it was repeated");
         }
         finish.run();
@@ -75,7 +81,7 @@ public final class ShardedSeries {
     }
 
     /** A run that throws again completes the shard too: an earlier shard may refute a claim, and that comes first. */
-    private boolean failsAgain(Runnable finish) {
+    private boolean failsAgain(RunSeries series, Runnable finish) {
         try {
             return series.repeat(next);
         } catch (CancellationException e) {
@@ -103,50 +109,38 @@ public final class ShardedSeries {
     }
 
     /**
-     * Adds the runs of all shards to the sum of the series, up to the first that fails.
+     * Hands over the stored runs, up to the first that failed. No run is made.
      *
-     * @param here the study of the series
-     * @throws InputException if the shards are not of that study
+     * @param size how many runs the series has, if that is known without its algorithm
      */
-    public static void merge(Console console, ShardSet shards, StudyIdentity here, RunSeries series) {
-        ShardProvenance provenance = shards.compare(console, here, name -> true);
-        int checked = switch (provenance) {
-            case THIS_EARSHOT -> 0;
-            case OTHER_EARSHOT -> CHECKED;
-            case OTHER_CLASSES -> series.size();
-        };
-        Function<String, InputException> differs =
-                provenance == ShardProvenance.THIS_EARSHOT ? ShardedSeries::unrepeatable : shards::changed;
+    public static Optional<Failure> read(ShardSet shards, OptionalInt size, Sum sum) {
+        ShardedSeries all = new ShardedSeries(size.orElse(Integer.MAX_VALUE), new Shard(0, 1));
         for (int index = 0; index < shards.count(); index++) {
-            ShardedSeries shard = new ShardedSeries(series, new Shard(index, shards.count()));
-            String name = shards.name(index);
             shards.records(index, record -> {
-                int runs = shard.pass(record);
-                int from = shard.next - runs;
-                if (runs > 0 && from < checked && !shard.makes(from, runs, record)) {
-                    throw differs.apply(
-                            (runs == 1 ? "run " + from + " has" : "runs " + from + " to " + (shard.next - 1) + " have")
-                                    + " different figures here than in '" + name + "'");
-                } else if (runs > 0 && !series.add(from, runs, record)) {
-                    throw differs.apply("run " + from + " has different figures here than in '" + name + "'");
+                int runs = all.pass(record);
+                if (runs > 0) {
+                    sum.add(all.next - runs, runs, record);
                 }
             });
-            if (shard.failing) {
-                if (!series.repeat(shard.next)) {
-                    throw differs.apply("run " + shard.next + " failed in '" + name + "', and does not here");
-                }
-                return;
-            } else if (shard.next < shard.end) {
-                throw ShardFile.damaged(name, "it lacks the runs from " + shard.next + " on");
+            if (all.failing) {
+                return Optional.of(new Failure(all.next, shards.name(index)));
+            } else if (all.next < new Shard(index, shards.count()).end(size.orElse(0))) {
+                throw ShardFile.damaged(shards.name(index), "it lacks the runs from " + all.next + " on");
             }
         }
+        return Optional.empty();
     }
 
-    /** Whether the stretch that is made here has the figures that are left to read in the record. */
-    private boolean makes(int from, int runs, ShardRecord record) {
-        RunSeries.Stretch stretch = series.make(from, end);
-        return stretch.runs() == runs
-                && series.figuresIn(record.version(), stretch).equals(record.unread());
+    /** Adds the stored runs to the series that made them, which repeats those that its answer shows. */
+    public static void merge(ShardSet shards, RunSeries series) {
+        Optional<Failure> failure = read(shards, OptionalInt.of(series.size()), (first, runs, figures) -> {
+            if (!series.add(first, runs, figures)) {
+                throw unrepeatable("run " + first + " has different figures here than in '" + figures.file() + "'");
+            }
+        });
+        failure.filter(it -> !series.repeat(it.run())).ifPresent(it -> {
+            throw unrepeatable("run " + it.run() + " failed in '" + it.file() + "', and does not here");
+        });
     }
 
     private static InputException unrepeatable(String what) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -122,9 +123,12 @@ public record StudyIdentity(Map<String, List<String>> facts) {
         return text(CODE);
     }
 
-    /** The hash of other code, or of a file. */
-    public String content(String name) {
-        return text(CONTENT + name);
+    /** The hashes of other code and of files, by their names. */
+    public Map<String, String> contents() {
+        Map<String, String> hashes = new LinkedHashMap<>();
+        under(CONTENT).keySet().forEach(name -> hashes.put(name, text(CONTENT + name)));
+        hashes.remove(VERSION);
+        return hashes;
     }
 
     String command() {
@@ -138,10 +142,25 @@ public record StudyIdentity(Map<String, List<String>> facts) {
 
     /** The arguments that give the command these options. */
     List<String> arguments() {
-        List<String> arguments = new ArrayList<>();
+        List<String> arguments = new ArrayList<>(options(name -> true));
+        if (facts.containsKey(PROTOCOL)) {
+            arguments.addAll(List.of("--", text(PROTOCOL)));
+        }
+        return arguments;
+    }
+
+    /** The options that the command has been given with other values than its defaults, apart from some. */
+    public static List<String> givenOptions(CommandSpec command, List<String> without) {
+        StudyIdentity study = of(command, "");
+        return study.options(name -> !without.contains(name)
+                && !study.text(name).equals(command.findOption(name).defaultValue()));
+    }
+
+    private List<String> options(Predicate<String> wanted) {
+        List<String> options = new ArrayList<>();
         facts.forEach((name, values) -> {
-            if (name.matches("--[a-z-]+") && !LOCAL.contains(name)) {
-                arguments.addAll(
+            if (name.matches("--[a-z-]+") && !LOCAL.contains(name) && wanted.test(name)) {
+                options.addAll(
                         values.isEmpty()
                                 ? List.of(name)
                                 : values.stream()
@@ -149,10 +168,7 @@ public record StudyIdentity(Map<String, List<String>> facts) {
                                         .toList());
             }
         });
-        if (facts.containsKey(PROTOCOL)) {
-            arguments.addAll(List.of("--", text(PROTOCOL)));
-        }
-        return arguments;
+        return options;
     }
 
     /** The name of the first fact in which the other differs. */

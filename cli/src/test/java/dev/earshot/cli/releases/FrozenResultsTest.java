@@ -152,8 +152,8 @@ class FrozenResultsTest {
 
         CommandResult ran = experiment("experiment", 8);
 
-        assertThat(ran.err()).contains("error: run 5 of setting 1 in the folder of results is not what it is");
-        assertThat(ran.exit()).isEqualTo(3);
+        assertThat(ran.out()).contains("run 5 of setting 1 in the folder of results is not what it is", " runs=12 ");
+        assertThat(ran.exit()).isEqualTo(2);
         assertThat(old.resolve("runs.csv")).hasContent(changed);
         assertThat(old.resolve("experiment.txt"))
                 .hasSameBinaryContentAs(FrozenRelease.SECOND.file("experiment/experiment.txt"));
@@ -165,8 +165,8 @@ class FrozenResultsTest {
 
         CommandResult ran = experiment("experiment", 8);
 
-        assertThat(ran.err()).contains("has runs from before Earshot was changed");
-        assertThat(ran.exit()).isEqualTo(3);
+        assertThat(ran.out()).contains("has runs from before Earshot was changed", " runs=12 ");
+        assertThat(ran.exit()).isEqualTo(2);
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(FrozenRelease.FIRST.file("experiment/runs.csv"));
     }
 

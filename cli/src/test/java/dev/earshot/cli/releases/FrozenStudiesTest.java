@@ -153,13 +153,12 @@ class FrozenStudiesTest {
         CommandResult reopened = reopen(FrozenRelease.SIXTH, "metrics", "m.csv");
 
         assertThat(reopened.exit()).as(reopened.err()).isZero();
-        assertThat(reopened.err()).contains("4 to 9 ms; read as before 0.6.0");
         assertHasRuns(stored);
 
         Path file = frozen(FrozenRelease.SIXTH, "metrics", "experiment.yaml");
-        assertThat(CommandResult.in(folder, "experiment", file, "--out=begun", "--set=repetitions=8")
-                        .out())
-                .contains("RESULT runs=8 ");
+        CommandResult continued = CommandResult.in(folder, "experiment", file, "--out=begun", "--set=repetitions=8");
+        assertThat(continued.out()).contains("RESULT runs=8 ");
+        assertThat(continued.err()).contains("4 to 9 ms; read as before 0.6.0");
         assertThat(CommandResult.in(folder, "experiment", file, "--out=begun", "--set=rules=0.5")
                         .exit())
                 .isZero();
@@ -183,6 +182,7 @@ class FrozenStudiesTest {
                 "--set=protocol=LastVoting",
                 "--set=delay=measured(mixed.csv, ms),measured(pings.txt),matrix(upper.csv, ms),measured(units.csv, ms)",
                 "--set=timeout=5s",
+                "--set=rows=instances",
                 "--set=repetitions=2");
 
         assertThat(reopened.exit()).as(reopened.err()).isZero();

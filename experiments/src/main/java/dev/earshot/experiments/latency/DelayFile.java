@@ -14,6 +14,7 @@ import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -84,12 +85,18 @@ public final class DelayFile {
         Path path = places.stream()
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'" + options.file()
-                        + "' cannot be read as a text file; there is no file "
-                        + places.stream()
-                                .map(place -> place.normalize().toString())
-                                .distinct()
-                                .collect(Collectors.joining(" or "))));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + options.file()
+                                + "' cannot be read as a text file; there is no file "
+                                + places.stream()
+                                        .map(place -> place.normalize().toString())
+                                        .distinct()
+                                        .collect(Collectors.joining(" or ")),
+                        new NoSuchFileException(options.file())));
+        if (rules == DelayFileRules.UNPARSED && !Files.isRegularFile(path)) {
+            // a pipe can be read only once, and new runs may need it
+            throw new IllegalArgumentException("'" + options.file() + "' is no regular file");
+        }
         return new DelayFile(options, path, TextFile.open(path, options.file(), options.isMatrix() ? MATRIX : LIST));
     }
 

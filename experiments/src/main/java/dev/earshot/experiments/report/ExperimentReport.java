@@ -7,10 +7,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** The report of an experiment as files. */
 public final class ExperimentReport {
+    private static final String PAGE = "report.html";
+
     private ExperimentReport() {}
+
+    /** Whether the report of a stored study would lack the picture of a run, since the folder's page has none of it. */
+    public static boolean lacksPicture(Summary summary, Path folder) {
+        try {
+            return summary.drawn().isPresent()
+                    && RunPicture.of(summary, folder.resolve(PAGE)).isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the report in " + folder + " cannot be read", e);
+        }
+    }
 
     /**
      * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV.
@@ -23,13 +36,14 @@ public final class ExperimentReport {
         plots.putAll(Plots.of(summary));
         Plot main = MainPlot.of(summary, plots);
         try {
+            Optional<String> picture = RunPicture.of(summary, folder.resolve(PAGE));
             Path pictures = Files.createDirectories(folder.resolve("plots"));
             OutdatedPlots.delete(folder);
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
                 save(plot.getValue(), pictures, plot.getKey());
             }
             save(main, pictures, "main");
-            AtomicFile.write(folder.resolve("report.html"), ReportPage.of(summary, main, plots, environment));
+            AtomicFile.write(folder.resolve(PAGE), ReportPage.of(summary, main, plots, picture, environment));
         } catch (IOException e) {
             throw new UncheckedIOException("the report cannot be written to " + folder, e);
         }

@@ -60,7 +60,9 @@ final class Headline {
 
     private Finding finding() {
         List<SettingSummary> all = summary.settings();
-        if (summary.lacksHistograms()) {
+        if (summary.lacksSettings()) {
+            return new Finding("No setting is ranked, since some have no runs", all);
+        } else if (summary.lacksHistograms()) {
             return new Finding("No setting is ranked, since these runs kept only their median latencies", all);
         } else if (summary.sum(Metric.DECIDED) == 0
                 || all.stream().allMatch(it -> it.sample(goal).isEmpty())) {

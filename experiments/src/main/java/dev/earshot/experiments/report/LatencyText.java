@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public record LatencyText(DoubleFunction<String> number) {
     /** What is said of runs without histograms. */
     public static final String NO_HISTOGRAMS =
-            "are from before 0.5.0 and have no histograms, so they cannot show the mean, quantiles or maximum of all instances; run the experiment again for those";
+            "are from before 0.5.0 and have no histograms, so they cannot show the mean, quantiles or maximum of all instances; --replace measures those";
 
     /** The estimate with its marks. */
     public String estimate(PooledLatencies pool, LatencyStatistic statistic) {

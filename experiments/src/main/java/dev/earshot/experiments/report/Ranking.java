@@ -33,8 +33,8 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
     public static List<Ranking> of(Summary summary) {
         Experiment experiment = summary.experiment();
         GridAxis x = experiment.x();
-        // latencies with different ends measure different things
-        if (x.values().size() < 2 || x.key() == Key.END) {
+        // latencies with different ends measure different things, and a setting without runs may be the fastest
+        if (x.values().size() < 2 || x.key() == Key.END || summary.lacksSettings()) {
             return List.of();
         }
         List<GridAxis> others = experiment.besideX();

@@ -10,11 +10,11 @@ import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
-import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -52,13 +52,18 @@ final class ReportPage {
     }
 
     /** The page. */
-    static String of(Summary summary, Plot main, Map<String, Plot> plots, Map<String, String> environment) {
+    static String of(
+            Summary summary,
+            Plot main,
+            Map<String, Plot> plots,
+            Optional<String> picture,
+            Map<String, String> environment) {
         ReportPage page = new ReportPage(summary, plots, environment);
-        page.write(main);
+        page.write(main, picture);
         return page.out.toString();
     }
 
-    private void write(Plot main) {
+    private void write(Plot main, Optional<String> picture) {
         out.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
                 .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
@@ -72,6 +77,7 @@ final class ReportPage {
         if (!experiment.question().isEmpty()) {
             paragraph(experiment.question(), "question");
         }
+        summary.lacking().forEach(sentence -> paragraph("undecided: " + sentence, "warning"));
         paragraph(Headline.of(summary), "headline");
         paragraph(summary.rules(), "muted");
         out.append(PlotFigure.ofMain(main));
@@ -81,7 +87,7 @@ final class ReportPage {
         table();
         proved();
         plots();
-        timeline();
+        picture.ifPresent(this::timeline);
         setting();
         out.append("</main>\n</body>\n</html>\n");
     }
@@ -118,8 +124,12 @@ final class ReportPage {
     }
 
     private String checked() {
+        if (summary.settings().stream().anyMatch(it -> it.setting().algorithm().isEmpty())) {
+            return "The runs do not say which claims were checked.";
+        }
         if (summary.settings().stream()
-                .allMatch(it -> it.setting().protocol().spec().claims().isEmpty())) {
+                .allMatch(it ->
+                        it.setting().algorithm().orElseThrow().spec().claims().isEmpty())) {
             return "No safety claim is stated, so none was checked.";
         }
         if (summary.sum(Metric.WATCHED) == 0) {
@@ -309,17 +319,14 @@ final class ReportPage {
                 "mean heard-of set",
                 "mean kernel");
         for (SettingSummary setting : shown()) {
-            Spec<?> spec = setting.setting().protocol().spec();
-            String assumed = spec.assumptions().stream().map(Assumption::name).collect(Collectors.joining(" and "));
+            Optional<Spec<?>> spec = setting.setting().algorithm().map(Protocol::spec);
             row(
                     label(setting),
-                    assumed.isEmpty() ? "nothing" : assumed,
+                    spec.map(ReportPage::assumed).orElse("unknown"),
                     setting.proportion(Metric.KEPT, Metric.WATCHED)
                             .map(NumberText::percent)
                             .orElse("not looked at"),
-                    spec.terminations().isEmpty()
-                            ? "none stated"
-                            : spec.terminations().get(0).name(),
+                    spec.map(ReportPage::termination).orElse("unknown"),
                     setting.good().map(NumberText::percent).orElse(""),
                     setting.quantile(Metric.UNTIL_GOOD, 0.5)
                             .map(it -> Double.isInfinite(it.estimate())
@@ -330,6 +337,18 @@ final class ReportPage {
                     estimate(setting, Metric.KERNEL));
         }
         close();
+    }
+
+    private static String assumed(Spec<?> spec) {
+        return spec.assumptions().isEmpty()
+                ? "nothing"
+                : spec.assumptions().stream().map(Assumption::name).collect(Collectors.joining(" and "));
+    }
+
+    private static String termination(Spec<?> spec) {
+        return spec.terminations().isEmpty()
+                ? "none stated"
+                : spec.terminations().get(0).name();
     }
 
     private List<SettingSummary> shown() {
@@ -346,26 +365,16 @@ final class ReportPage {
         return setting.quantile(metric, 0.5).map(it -> number(it.estimate())).orElse("");
     }
 
-    private void timeline() {
-        Run run = summary.drawn().orElse(null);
-        if (run == null) {
-            return;
-        }
-        SettingSummary setting = summary.settings().get(run.setting());
+    private void timeline(String picture) {
         out.append("<h2>One run to look at</h2>\n");
-        String label = Plots.label(setting, experiment.varied());
         paragraph(
-                "The first instance, as far as there is room, of the run with the median latency"
-                        + (label.isEmpty() ? "" : " of " + label)
-                        + ", seed "
-                        + run.seed()
-                        + ". A lane is a process, a box a round, empty if it was closed because enough was heard,"
+                "The first instance, as far as there is room, "
+                        + RunPicture.caption(summary, summary.drawn().orElseThrow())
+                        + " A lane is a process, a box a round, empty if it was closed because enough was heard,"
                         + " strongly shaded by its timeout, faintly to catch up; a line is a message of a round that arrives, and a thick"
                         + " bar a result. Point at a box to see its heard-of set.",
                 "muted");
-        out.append("<figure class=\"wide\" id=\"timeline\">")
-                .append(Timeline.of(setting.setting(), run.seed()))
-                .append("</figure>\n");
+        out.append(RunPicture.START).append(picture).append(RunPicture.END).append("\n");
     }
 
     private void setting() {

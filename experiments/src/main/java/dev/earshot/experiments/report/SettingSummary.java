@@ -50,7 +50,7 @@ public record SettingSummary(
         PooledRuns all = PooledRuns.of(setting, runs);
         Optional<PooledLatencies> latencies = all.pool();
         Optional<Interval> throughput = all.throughput().interval();
-        if (latencies.isPresent() && setting.parameters().load().rate() == 0) {
+        if (latencies.isPresent() && setting.workload().load().rate() == 0) {
             throughput = throughput.map(latencies.get()::allowingStalls);
         }
         return new SettingSummary(
@@ -109,8 +109,8 @@ public record SettingSummary(
 
     /** Whether its load has steps, and its runs are known to stop proposing before the first. */
     boolean endsBeforeLoadSteps() {
-        long step = setting.parameters().load().nextStep(0);
-        RunDesign design = setting.parameters().design();
+        long step = setting.workload().load().nextStep(0);
+        RunDesign design = setting.workload().design();
         if (step == Long.MAX_VALUE || design.duration() > 0) {
             return step < Long.MAX_VALUE && !design.proposesAt(step);
         }
@@ -184,11 +184,11 @@ public record SettingSummary(
     }
 
     private double[] planned() {
-        return setting.parameters().design().duration() > 0
+        return setting.workload().design().duration() > 0
                 ? values(Metric.PROPOSED)
                 : runs.stream()
-                        .mapToDouble(run ->
-                                run.measured().planned(setting.parameters().instances()))
+                        .mapToDouble(
+                                run -> run.measured().planned(setting.workload().instances()))
                         .toArray();
     }
 

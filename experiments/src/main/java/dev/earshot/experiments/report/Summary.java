@@ -17,14 +17,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an experiment found.
  *
  * @param experiment what was run
- * @param settings its settings with their runs, in the order of the grid
+ * @param settings those of its settings that have runs, in the order of the grid
+ * @param lacking a sentence for each part of the question that the runs leave open
  */
-public record Summary(Experiment experiment, List<SettingSummary> settings) {
+public record Summary(Experiment experiment, List<SettingSummary> settings, List<String> lacking) {
     /** The version of {@link #data}; it changes when a member changes its meaning or is removed. */
     public static final int VERSION = 1;
 
@@ -63,22 +66,52 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
             Metric.COLD,
             Metric.CUT_OFF);
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public Summary {
         settings = List.copyOf(settings);
+        lacking = List.copyOf(lacking);
+    }
+
+    /** Of runs that leave nothing open. */
+    public Summary(Experiment experiment, List<SettingSummary> settings) {
+        this(experiment, settings, List.of());
     }
 
     /** Summarises these runs of the experiment. */
     public static Summary of(Experiment experiment, List<Run> runs) {
+        Map<Integer, List<Run>> bySetting = runs.stream().collect(Collectors.groupingBy(Run::setting));
         List<SettingSummary> settings = new ArrayList<>();
         for (Setting setting : experiment.settings()) {
-            settings.add(SettingSummary.of(
-                    setting,
-                    runs.stream()
-                            .filter(run -> run.setting() == setting.index())
-                            .toList()));
+            if (bySetting.containsKey(setting.index())) {
+                settings.add(SettingSummary.of(setting, bySetting.get(setting.index())));
+            }
         }
         return new Summary(experiment, settings);
+    }
+
+    /** The same runs, which also leave this open. */
+    public Summary lacking(List<String> sentences) {
+        return new Summary(
+                experiment,
+                settings,
+                Stream.concat(lacking.stream(), sentences.stream()).toList());
+    }
+
+    /** Whether some setting has no run. */
+    boolean lacksSettings() {
+        return settings.size() < experiment.settings().size();
+    }
+
+    SettingSummary settingOf(Run run) {
+        return settings.stream()
+                .filter(it -> it.setting().index() == run.setting())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The stopping rule, as {@link #data} has it. */
+    public static Optional<String> until(Experiment experiment) {
+        return experiment.until().map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%");
     }
 
     /** The number of runs. */
@@ -97,7 +130,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     /** The simulated run that the report draws: the median one of the median setting. */
     public Optional<Run> drawn() {
         List<SettingSummary> decided = settings.stream()
-                .filter(setting -> !setting.setting().parameters().real() && Double.isFinite(median(setting)))
+                .filter(setting -> !setting.setting().workload().real() && Double.isFinite(median(setting)))
                 .sorted(Comparator.comparingDouble(Summary::median))
                 .toList();
         return decided.isEmpty()
@@ -165,12 +198,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         data.put("question", experiment.question());
         data.put("seed", experiment.seed());
         data.put("repetitions", experiment.repetitions());
-        data.put(
-                "until",
-                experiment
-                        .until()
-                        .map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%")
-                        .orElse(null));
+        data.put("until", until(experiment).orElse(null));
         data.put("x", experiment.x().key().word());
         experiment
                 .x()
@@ -183,6 +211,9 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         data.put("confidence", 0.95);
         data.put("runs", runs());
         data.put("cells", settings.stream().map(this::data).toList());
+        if (!lacking.isEmpty()) {
+            data.put("lacking", lacking);
+        }
         return data;
     }
 
@@ -316,7 +347,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     public Optional<String> monitoring() {
         List<String> shares = experiment().axes().get(Key.MONITOR);
         return settings().stream()
-                        .allMatch(it -> it.setting().parameters().design().monitored() == 1)
+                        .allMatch(it -> it.setting().workload().design().monitored() == 1)
                 ? Optional.empty()
                 : Optional.of("monitored: " + sum(Metric.WATCHED) + " of " + sum(Metric.PROPOSED)
                         + " instances (monitor: " + String.join(", ", shares)

@@ -39,7 +39,7 @@ final class TimeSeriesPlots {
                 String name = Plots.label(setting, summary.experiment().varied());
                 String panel = layout.fitsAllCurves() ? Plots.place(setting, layout.others()) : name;
                 LineStyle style = layout.curve(setting).orElse(layout.line(setting));
-                double step = setting.setting().parameters().design().duration() / 1e9 / TimeSeries.INTERVALS;
+                double step = setting.setting().workload().design().duration() / 1e9 / TimeSeries.INTERVALS;
                 latency.fullyNamedLine(
                         panel,
                         name,

@@ -4,6 +4,7 @@ import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StoppingRule;
+import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
@@ -30,7 +31,7 @@ import java.util.concurrent.Future;
  */
 public final class ExperimentRunner {
     /** The stopping rule is first checked after this many runs, and then whenever the number has grown by half. */
-    private static final int FIRST_LOOK = 20;
+    static final int FIRST_LOOK = 20;
 
     /** The number of settings for which a stored run is repeated as a check. */
     private static final int CHECKED = 16;
@@ -151,16 +152,17 @@ public final class ExperimentRunner {
         List<Run> kept = experiment.settings().stream()
                 .flatMap(setting -> results.of(setting.index(), Integer.MAX_VALUE).stream())
                 .toList();
-        List<Run> again = repeated(kept, threads, progress);
+        List<Run> again;
+        try {
+            again = repeated(kept, threads, progress);
+        } catch (RefusedException e) {
+            throw new FolderRefusedException(
+                    "the runs in the folder of results cannot be repeated: " + e.getMessage(), ResultFolder.REMEDY);
+        }
         if (again.size() < kept.size()) {
             throw changed(kept.get(again.size()));
         }
         return again;
-    }
-
-    /** Makes simulated runs again; the first one that has other figures then. */
-    Optional<Run> firstChanged(List<Run> runs, int threads, Progress progress) throws InterruptedException {
-        return runs.stream().skip(repeated(runs, threads, progress).size()).findFirst();
     }
 
     /** The runs as they are made now, up to the first one that has other figures. */
@@ -184,10 +186,12 @@ public final class ExperimentRunner {
         return run(experiment.settings().get(run.setting()), run.repetition());
     }
 
-    static BadExperimentException changed(Run run) {
-        return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
-                + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
-                + " changed since; " + ResultFolder.REMEDY));
+    static FolderRefusedException changed(Run run) {
+        return new FolderRefusedException(
+                "run " + run.repetition() + " of setting " + run.setting()
+                        + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
+                        + " changed since",
+                ResultFolder.REMEDY);
     }
 
     /** Whether the store has every run that the experiment needs; none is made. */
@@ -320,15 +324,15 @@ public final class ExperimentRunner {
         PooledRuns all = PooledRuns.of(setting, runs);
         if (!rule.statistic().isMean()
                 && (all.lacksHistograms()
-                        || setting.parameters()
+                        || setting.workload()
                                         .design()
-                                        .mostInstances(setting.parameters().instances())
+                                        .mostInstances(setting.workload().instances())
                                 == 1)) {
             return rule.holds(runs.stream()
                     .mapToDouble(run -> run.measured().get(Metric.LATENCY))
                     .toArray());
         }
-        // stored shards were stopped by the rule of their release
+        // stored runs were stopped by the rule of their release
         int layout = runs.stream().mapToInt(run -> run.measured().layout()).reduce(Rows.LAYOUT, Math::min);
         return (rule.statistic().isGap() ? all.gaps() : all.pool(layout))
                 .filter(rule::holds)
@@ -358,11 +362,12 @@ public final class ExperimentRunner {
     }
 
     /**
-     * How a claim became false in a run of the setting; nothing if none did, or if it happened on Akka in an earlier
-     * attempt.
+     * How a claim became false in a run of the setting; nothing if none did, if it happened on Akka in an earlier
+     * attempt, or if the setting cannot be run.
      */
     public static Optional<BrokenRun> broken(Setting setting, Run run) {
         if (run.broken().isPresent()
+                || !setting.isRunnable()
                 || setting.parameters().real()
                 || !(run.measured().get(Metric.BROKEN) > 0)) {
             return run.broken();

@@ -5,12 +5,16 @@ import dev.earshot.experiments.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -57,8 +61,28 @@ public final class InstanceCsv {
         return folder.resolve(KEPT).resolve(run.setting() + "-" + run.repetition());
     }
 
+    /** Whether the file has rows of each of these runs that {@link #write} would give some. */
+    public static boolean covers(Experiment experiment, List<Run> runs, Path folder) {
+        if (!Files.isRegularFile(folder.resolve(FILE))) {
+            return false;
+        }
+        Set<String> places;
+        try (Stream<String> rows = Files.lines(folder.resolve(FILE), StandardCharsets.ISO_8859_1)) {
+            places = rows.map(row -> row.substring(0, row.indexOf(',', row.indexOf(',') + 1) + 1))
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder.resolve(FILE) + " cannot be read", e);
+        }
+        return runs.stream()
+                .filter(run ->
+                        experiment.settings().get(run.setting()).workload().real()
+                                ? Files.exists(kept(run, folder))
+                                : run.measured().get(Metric.PROPOSED) > 0)
+                .allMatch(run -> places.contains(run.setting() + "," + run.repetition() + ","));
+    }
+
     /**
-     * Writes the file.
+     * Writes the file. A simulated run of a setting that cannot be run gets no rows.
      *
      * @return the number of real-time runs that were made without rows
      */
@@ -72,8 +96,10 @@ public final class InstanceCsv {
                     Run run = runs.get(i);
                     Setting setting = experiment.settings().get(run.setting());
                     Consumer<String> rows = row -> line(out, run.setting() + "," + run.repetition() + "," + row);
-                    if (!setting.parameters().real()) {
-                        repeat(setting, run, rows);
+                    if (!setting.workload().real()) {
+                        if (setting.isRunnable()) {
+                            repeat(setting, run, rows);
+                        }
                     } else if (Files.exists(kept(run, folder))) {
                         ResultLineReader.read(kept(run, folder), (row, number) -> rows.accept(row));
                     } else {

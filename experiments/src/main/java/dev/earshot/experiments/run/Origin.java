@@ -51,7 +51,7 @@ public final class Origin {
             line(text, WarmUpRule.KEY, WarmUpRule.BEFORE.word());
         }
         if (experiment.settings().stream()
-                .anyMatch(setting -> setting.parameters().real())) {
+                .anyMatch(setting -> setting.workload().real())) {
             // what is measured in real time is measured of this machine
             machine.forEach((name, value) -> line(text, name, value));
         }
@@ -77,6 +77,23 @@ public final class Origin {
     /** Whether the folder has a study. */
     public static boolean hasStudy(Path folder) {
         return Files.exists(folder.resolve(ResultFolder.IDENTITY));
+    }
+
+    /** Whether the runs in the folder were made by the code of this Earshot. */
+    public static boolean isOfThisEarshot(Path folder) {
+        return value(lines(folder), CONTENT_OF + "Earshot").equals(Optional.of(earshot()));
+    }
+
+    /** The {@link Experiment#origins} with which the runs in the folder were made. */
+    public static Map<String, String> contents(Path folder) {
+        Map<String, String> hashes = new LinkedHashMap<>();
+        OriginComparison.facts(lines(folder)).forEach((name, hash) -> {
+            if (name.startsWith(CONTENT_OF)) {
+                hashes.put(name.substring(CONTENT_OF.length()), hash);
+            }
+        });
+        hashes.remove("Earshot");
+        return hashes;
     }
 
     /** Whether the folder has a study in which the key has just this value. */

@@ -25,7 +25,8 @@ final class OriginComparison {
         this.here = facts(given);
     }
 
-    private static Map<String, String> facts(List<String> lines) {
+    /** What the lines of an origin say, by name. */
+    static Map<String, String> facts(List<String> lines) {
         Map<String, String> facts = new LinkedHashMap<>();
         for (String line : lines) {
             // the name of some content is a user's text, and its hash has no blank

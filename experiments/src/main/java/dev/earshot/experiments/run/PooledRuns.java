@@ -49,7 +49,7 @@ public final class PooledRuns {
     public static PooledRuns of(Setting setting, List<Run> runs) {
         PooledRuns all = new PooledRuns();
         StallCauses stalls = StallCauses.of(key -> setting.texts().getOrDefault(key, key.byDefault()));
-        runs.forEach(run -> all.add(run, setting.parameters().instances(), stalls));
+        runs.forEach(run -> all.add(run, setting.workload().instances(), stalls));
         return all;
     }
 

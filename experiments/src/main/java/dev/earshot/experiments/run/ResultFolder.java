@@ -75,13 +75,13 @@ final class ResultFolder implements RunStore, AutoCloseable {
             // real-time runs cannot be checked, and their settings must take turns from the start
             boolean mayChange = continues
                     && experiment.settings().stream()
-                            .noneMatch(setting -> setting.parameters().real());
+                            .noneMatch(setting -> setting.workload().real());
             if (read(identity, mayChange).isSame() || !mayChange) {
                 openLog();
             }
         } catch (StoredRuns.ForeignRunsException e) {
-            throw new BadExperimentException(List.of(
-                    folder + " " + e.getMessage() + "; " + (continues ? REMEDY : "choose another folder with --out")));
+            throw new FolderRefusedException(
+                    folder + " " + e.getMessage(), continues ? REMEDY : "choose another folder with --out");
         } catch (IOException e) {
             throw new UncheckedIOException("the folder " + folder + " cannot be used for results", e);
         }

@@ -4,12 +4,9 @@ import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
@@ -26,7 +23,7 @@ public final class ShardedExperiment {
         this.experiment = experiment;
         this.shards = shards;
         this.real = experiment.settings().stream()
-                .anyMatch(setting -> setting.parameters().real());
+                .anyMatch(setting -> setting.workload().real());
     }
 
     /** The hash of Earshot's code that makes the runs. */
@@ -76,7 +73,7 @@ public final class ShardedExperiment {
             throws InterruptedException {
         ExperimentRunner runner = new ExperimentRunner(
                 experiment,
-                new Memory(earlier, run -> {}),
+                new RunsInMemory(earlier, run -> {}),
                 (setting, repetition) -> repetition < repetitions.applyAsInt(setting),
                 simulator);
         runner.all(threads, progress);
@@ -90,18 +87,21 @@ public final class ShardedExperiment {
      * @throws BadExperimentException if a run is missing
      */
     public List<Run> merge(List<Run> ofShards) {
-        ExperimentRunner whole = runner(ofShards, run -> {}, ExperimentRunner.Share.ALL);
-        if (!whole.isComplete()) {
-            throw new BadExperimentException(
-                    List.of("the shards lack runs of the experiment; remove them, and run them again"));
+        RunStore all = new RunsInMemory(ofShards, run -> {});
+        List<Run> runs = new ArrayList<>();
+        for (Setting setting : experiment.settings()) {
+            List<Run> some = all.of(setting.index(), experiment.repetitions());
+            // where a stopping rule ended a setting, it is that of the release that made the shards
+            int least = experiment.until().isPresent()
+                    ? Math.min(ExperimentRunner.FIRST_LOOK, experiment.repetitions())
+                    : experiment.repetitions();
+            if (some.size() < least || some.get(some.size() - 1).repetition() != some.size() - 1) {
+                throw new BadExperimentException(
+                        List.of("the shards lack runs of the experiment; remove them, and run them again"));
+            }
+            runs.addAll(some);
         }
-        return whole.runs();
-    }
-
-    /** Makes simulated runs again; the first one that has other figures then. */
-    public Optional<Run> firstChanged(List<Run> runs, int threads, ExperimentRunner.Progress progress)
-            throws InterruptedException {
-        return runner(List.of(), run -> {}, ExperimentRunner.Share.ALL).firstChanged(runs, threads, progress);
+        return runs;
     }
 
     /**
@@ -125,7 +125,7 @@ public final class ShardedExperiment {
     }
 
     private void requireSame(List<Run> runs, RunStore results, Path folder) {
-        Memory ofShards = new Memory(runs, run -> {});
+        RunsInMemory ofShards = new RunsInMemory(runs, run -> {});
         for (Setting setting : experiment.settings()) {
             for (Run there : results.of(setting.index(), experiment.repetitions())) {
                 Run here = ofShards.runs(setting.index()).getOrDefault(there.repetition(), there);
@@ -139,47 +139,6 @@ public final class ShardedExperiment {
     }
 
     private ExperimentRunner runner(List<Run> runs, Consumer<Run> keep, ExperimentRunner.Share share) {
-        return new ExperimentRunner(experiment, new Memory(runs, keep), share, ExperimentRunner::simulated);
-    }
-
-    /** Only the runner's own thread uses it. */
-    private static final class Memory implements RunStore {
-        private final Map<Integer, NavigableMap<Integer, Run>> settings = new HashMap<>();
-        private final Consumer<Run> keep;
-        private int count;
-
-        Memory(List<Run> earlier, Consumer<Run> keep) {
-            this.keep = keep;
-            earlier.forEach(this::put);
-        }
-
-        NavigableMap<Integer, Run> runs(int setting) {
-            return settings.computeIfAbsent(setting, index -> new TreeMap<>());
-        }
-
-        private void put(Run run) {
-            count += runs(run.setting()).put(run.repetition(), run) == null ? 1 : 0;
-        }
-
-        @Override
-        public boolean has(int setting, int repetition) {
-            return runs(setting).containsKey(repetition);
-        }
-
-        @Override
-        public int count() {
-            return count;
-        }
-
-        @Override
-        public void add(Run run) {
-            put(run);
-            keep.accept(run);
-        }
-
-        @Override
-        public List<Run> of(int setting, int repetitions) {
-            return List.copyOf(runs(setting).headMap(repetitions).values());
-        }
+        return new ExperimentRunner(experiment, new RunsInMemory(runs, keep), share, ExperimentRunner::simulated);
     }
 }

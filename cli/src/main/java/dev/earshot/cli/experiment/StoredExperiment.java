@@ -1,0 +1,119 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.shard.StoredAlgorithm;
+import dev.earshot.cli.sources.CompilationException;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The experiment of stored runs, as labels, and how the classes and files that are here compare with those that made
+ * the runs. What is not here has not changed. Nothing is run, and no delay file is parsed.
+ */
+@NullMarked
+final class StoredExperiment {
+    private final Map<String, String> hashes;
+    private final boolean isUpgraded;
+    private final List<String> doubts = new ArrayList<>();
+    private final Map<String, StoredAlgorithm> absent = new LinkedHashMap<>();
+    private final ClassPath classes;
+    private final boolean hasSameSources;
+    private final Experiment experiment;
+
+    /**
+     * @param text with the defaults that the runs were made with
+     * @param hashes the {@link Experiment#origins} of the runs
+     * @param isUpgraded whether another Earshot made the runs
+     * @param hasSameSources whether classes are compiled from the sources that made the runs. The hash of a class covers
+     *     the classes of Earshot that it uses, so after an upgrade it cannot tell.
+     * @throws dev.earshot.experiments.BadExperimentException if the text describes no grid
+     */
+    StoredExperiment(
+            Console console,
+            ClassPathOption classPath,
+            StudyText text,
+            Map<String, String> hashes,
+            boolean isUpgraded,
+            Predicate<ClassPath> hasSameSources) {
+        this.hashes = hashes;
+        this.isUpgraded = isUpgraded;
+        this.classes = classes(console, classPath, text, doubts);
+        this.hasSameSources = isUpgraded && hasSameSources.test(classes);
+        this.experiment = Experiment.stored(
+                text.entries(),
+                this::algorithm,
+                new Models(classes.loader(), ExperimentLoader.directories(console, text)));
+        experiment.changedSince(hashes, this.hasSameSources).forEach(name -> doubts.add(changed(name)));
+    }
+
+    private static ClassPath classes(Console console, ClassPathOption classPath, StudyText text, List<String> doubts) {
+        List<String> code = new ArrayList<>(text.protocolNames());
+        text.values(Experiment.SOURCES).stream().map(SettingLine.Value::text).forEach(code::add);
+        try {
+            ClassPath classes = classPath.including(console, code).get(console);
+            classes.checkClassesIn(text.entries());
+            return classes;
+        } catch (InputException | CompilationException e) {
+            doubts.add(String.valueOf(e.getMessage()));
+            return ClassPath.empty();
+        }
+    }
+
+    private Protocol<?> algorithm(String name, int n) {
+        StoredAlgorithm found = StoredAlgorithm.find(
+                () -> ExperimentLoader.protocol(name, n, classes),
+                isUpgraded,
+                here -> hasSameSources || here.identity().equals(hashes.get(name)));
+        if (found.protocol().isEmpty() && absent.putIfAbsent(name, found) == null && found.isChanged()) {
+            doubts.add(changed(name));
+        }
+        return found.protocol().orElseThrow(() -> new IllegalArgumentException(found.obstacle()));
+    }
+
+    private static String changed(String name) {
+        return name + " has another hash than when the runs were made";
+    }
+
+    /** Its settings cannot be run. */
+    Experiment experiment() {
+        return experiment;
+    }
+
+    ClassPath classes() {
+        return classes;
+    }
+
+    /** Why the classes and files that are here may not be those of the runs; empty if they are. */
+    Optional<String> doubt() {
+        return doubts.stream().findFirst();
+    }
+
+    /** Why the runs cannot be made again with what is here, even by the Earshot that made them; empty if they can. */
+    Optional<String> obstacle() {
+        return doubt().or(() ->
+                        absent.values().stream().map(StoredAlgorithm::obstacle).findFirst())
+                .or(() -> hashes.keySet().stream()
+                        .filter(name -> !experiment.origins().containsKey(name))
+                        .map(name -> name + " is not here")
+                        .findFirst());
+    }
+
+    /** A sentence for each algorithm whose claims cannot be judged. */
+    List<String> lacking() {
+        List<String> sentences = new ArrayList<>();
+        absent.forEach((name, algorithm) -> algorithm.lacking(name).ifPresent(sentences::add));
+        return sentences;
+    }
+}

@@ -1,0 +1,190 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.StoredSummary;
+import dev.earshot.experiments.BadExperimentException;
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.report.ExperimentReport;
+import dev.earshot.experiments.report.Summary;
+import dev.earshot.experiments.run.InstanceCsv;
+import dev.earshot.experiments.run.Origin;
+import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.run.StoredStudy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the folder of a study answers without a run. Its figures do not depend on the Earshot that reads them; only
+ * adding runs needs the behaviour that made the stored ones.
+ */
+@NullMarked
+final class StoredFolder {
+    private static final String UNKNOWN = "unknown";
+
+    private final Path folder;
+    private final StoredExperiment inputs;
+    private final StoredStudy study;
+    private final Optional<StoredSummary> earlier;
+    private final boolean isUpgraded;
+    private final boolean isComplete;
+    private final boolean lacksRows;
+    private final Summary summary;
+
+    private StoredFolder(Path folder, StoredExperiment inputs, StoredStudy study) {
+        Experiment experiment = inputs.experiment();
+        this.folder = folder;
+        this.inputs = inputs;
+        this.study = study;
+        this.earlier = StoredSummary.in(folder);
+        this.isUpgraded = !Origin.isOfThisEarshot(folder);
+        Optional<List<Run>> all =
+                earlier.flatMap(it -> reported(it, experiment, study)).or(study::complete);
+        List<Run> runs = all.orElseGet(() -> study.first(setting -> experiment.repetitions()));
+        this.isComplete = all.isPresent();
+        this.lacksRows = (experiment.instanceRows() || Files.exists(folder.resolve(InstanceCsv.FILE)))
+                && !InstanceCsv.covers(experiment, runs, folder);
+        this.summary = Summary.of(experiment, runs);
+    }
+
+    /** Reads a folder that has a study; empty if it has no run of this one. */
+    static Optional<StoredFolder> read(Console console, ClassPathOption classPath, StudyText text, Path folder) {
+        try {
+            StoredExperiment inputs = new StoredExperiment(
+                    console,
+                    classPath,
+                    ExperimentLoader.withDefaultsOf(folder, text),
+                    Origin.contents(folder),
+                    !Origin.isOfThisEarshot(folder),
+                    classes -> RepeatFolder.hasSourcesOf(classes, folder));
+            return StoredStudy.in(folder, inputs.experiment())
+                    .map(study -> new StoredFolder(folder, inputs, study))
+                    .filter(stored -> stored.summary.runs() > 0);
+        } catch (BadExperimentException e) {
+            // loading it for new runs reports this with all other errors of the text
+            return Optional.empty();
+        }
+    }
+
+    /** The runs of the earlier answer to the same question. Another release may stop a setting after other runs. */
+    private static Optional<List<Run>> reported(StoredSummary earlier, Experiment experiment, StoredStudy study) {
+        if (!earlier.lacking().isEmpty()
+                || earlier.until() == null
+                || !Summary.until(experiment).equals(Optional.of(earlier.until()))
+                || earlier.repetitions() != experiment.repetitions()
+                || earlier.cells().size() != experiment.settings().size()
+                || !study.hasSameValues()) {
+            return Optional.empty();
+        }
+        List<Run> runs =
+                study.first(setting -> earlier.cells().get(setting.index()).runs());
+        return Optional.of(runs)
+                .filter(any -> runs.size()
+                        == earlier.cells().stream()
+                                .mapToInt(StoredSummary.Cell::runs)
+                                .sum());
+    }
+
+    /** Whether the stored runs answer the study, for the classes and files that are here. */
+    boolean answers() {
+        return isComplete && !lacksRows && inputs.doubt().isEmpty();
+    }
+
+    /**
+     * Whether the Earshot that made the runs is here, and could add to their report: the counterexample, which no
+     * folder keeps, the picture of a run, or a new order of the values.
+     */
+    boolean gainsByRuns() {
+        return !isUpgraded
+                && (summary.broken()
+                                .filter(run -> !summary.experiment()
+                                        .settings()
+                                        .get(run.setting())
+                                        .workload()
+                                        .real())
+                                .isPresent()
+                        || ExperimentReport.lacksPicture(summary, folder)
+                        || !study.hasSameValues());
+    }
+
+    /** Whether another Earshot made the runs. */
+    boolean isUpgraded() {
+        return isUpgraded;
+    }
+
+    /** Whether the study has just the values that the folder was filled with. */
+    boolean hasSameValues() {
+        return study.hasSameValues();
+    }
+
+    /**
+     * Reports the runs of a folder that {@link #answers}.
+     *
+     * @param copies replace the earlier ones only if all classes and files of the runs are here
+     */
+    Answer report(Console console, StudyReport report, BiFunction<Experiment, ClassPath, RepeatFolder> copies) {
+        if (inputs.obstacle().isEmpty()) {
+            copies.apply(inputs.experiment(), inputs.classes())
+                    .write(folder, environment().getOrDefault("earshot", UNKNOWN));
+        }
+        return report(console, report, List.of());
+    }
+
+    /** Reports the runs, with what they leave open and why this Earshot cannot add it. */
+    Answer reportInstead(Console console, StudyReport report, String obstacle) {
+        List<String> lacking = new ArrayList<>();
+        if (!isComplete) {
+            lacking.add("the folder lacks runs of this study");
+        }
+        if (isComplete && lacksRows) {
+            lacking.add(InstanceCsv.FILE + " lacks the rows of some runs");
+        }
+        inputs.doubt().ifPresent(doubt -> lacking.add("the runs may be of other classes or files, since " + doubt));
+        if (!lacking.isEmpty()) {
+            lacking.add("this Earshot cannot go on with them, so finish with the release that made them, or use"
+                    + " --replace" + (inputs.doubt().equals(Optional.of(obstacle)) ? "" : ": " + obstacle));
+        }
+        return report(console, report, lacking);
+    }
+
+    private Answer report(Console console, StudyReport report, List<String> lacking) {
+        if (isComplete && study.isUnsealed()) {
+            study.seal();
+        }
+        Map<String, String> environment = environment();
+        if (isUpgraded) {
+            String release = environment.get("earshot");
+            console.err()
+                    .println("note: the figures are those of "
+                            + (UNKNOWN.equals(release) ? "another Earshot" : "the Earshot " + release)
+                            + ", which made the runs; --replace measures them anew");
+        }
+        return report.write(summary.lacking(lacking).lacking(inputs.lacking()), environment);
+    }
+
+    /** That in which the runs were made. */
+    private Map<String, String> environment() {
+        Map<String, String> environment = new LinkedHashMap<>();
+        environment.put("earshot", isUpgraded ? UNKNOWN : StudyReport.version());
+        environment.put("commit", UNKNOWN);
+        Origin.machine().keySet().forEach(name -> environment.put(name, UNKNOWN));
+        earlier.ifPresent(it -> environment.putAll(it.environment()));
+        environment.values().removeIf(Objects::isNull);
+        environment.putAll(study.machine());
+        Origin.contents(folder).forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
+        if (isUpgraded) {
+            environment.put("reported by", StudyReport.version());
+        }
+        return environment;
+    }
+}

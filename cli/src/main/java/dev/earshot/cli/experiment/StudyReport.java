@@ -1,0 +1,37 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.Version;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.report.StoredSummary;
+import dev.earshot.experiments.report.ExperimentReport;
+import dev.earshot.experiments.report.Summary;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes the page, the plots and the summary of a study.
+ *
+ * @param folder as the user named it
+ * @param undecided the fraction of the instances of a setting that may be undecided
+ */
+@NullMarked
+record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided) {
+    /** The version of this Earshot. */
+    static String version() {
+        return new Version().getVersion()[0].substring("earshot ".length());
+    }
+
+    /** @param environment the release, the machine and the files that made the runs */
+    Answer write(Summary summary, Map<String, String> environment) {
+        Path out = console.resolve(folder);
+        ExperimentReport.write(summary, out, environment);
+        Answer answer = new ExperimentAnswer(summary, undecided, folder, environment)
+                .answer(ExperimentCommand.kept(classPath, console, summary));
+        ExperimentReport.replace(out.resolve(StoredSummary.FILE), AnswerFormat.JSON.write("experiment", answer));
+        return answer;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.earshot.cli.report;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@code summary.json} of a study says besides its figures. {@code docs/formats/experiment.schema.json} has the
+ * format.
+ *
+ * @param until the stopping rule
+ * @param cells the settings, in the order of the grid
+ * @param environment the release, the machine and the files that made the runs
+ * @param lacking what the runs left open
+ */
+@NullMarked
+public record StoredSummary(
+        int repetitions,
+        @Nullable String until,
+        List<Cell> cells,
+        Map<String, String> environment,
+        List<String> lacking) {
+    /** Its name in the folder of a study. */
+    public static final String FILE = "summary.json";
+
+    /** A setting, with the number of its runs. */
+    public record Cell(int runs) {}
+
+    private record Document(@Nullable StoredSummary experiment) {}
+
+    /** Takes what the file leaves out as empty. */
+    public StoredSummary {
+        cells = List.copyOf(Objects.requireNonNullElse(cells, List.of()));
+        environment = Objects.requireNonNullElse(environment, Map.of());
+        lacking = Objects.requireNonNullElse(lacking, List.of());
+    }
+
+    /** That of the folder; empty if it has none that can be read. The runs do not depend on it. */
+    public static Optional<StoredSummary> in(Path folder) {
+        try {
+            return Optional.ofNullable(new ObjectMapper()
+                            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                            .readValue(folder.resolve(FILE).toFile(), Document.class))
+                    .map(Document::experiment);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}
