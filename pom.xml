@@ -61,7 +61,7 @@
     <archive.phase>none</archive.phase>
     <!-- the phase in which a module's jars, sources and Javadoc go to target/repository; none for what is not published -->
     <publish.phase>${archive.phase}</publish.phase>
-    <test.groups.excluded>heavy,catalogue,slow,medium</test.groups.excluded>
+    <test.groups.excluded>heavy,catalogue,slow,transcripts,medium</test.groups.excluded>
     <!-- whether small examples are verified with the full budgets -->
     <earshot.test.full>false</earshot.test.full>
     <golden.update>false</golden.update>
@@ -297,7 +297,7 @@
       <id>medium</id>
       <activation><property><name>env.EARSHOT_MEDIUM_TESTS</name></property></activation>
       <properties>
-        <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
+        <test.groups.excluded>heavy,catalogue,slow,transcripts</test.groups.excluded>
         <forkCount>2</forkCount>
         <test.compiler.proofs>${test.compiler.long}</test.compiler.proofs>
         <archive.phase>package</archive.phase>

@@ -26,12 +26,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar} the
- * property {@code previous.jar} names. A client writes at each member for as long as that runs.
+ * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar}
+ * {@link PreviousJar} names. A client writes at each member for as long as that runs.
  */
 @Tag("slow")
 class PreviousLogReleaseTest {
-    private static final String PREVIOUS = System.getProperty("previous.jar", "");
     private static final String OWN = System.getProperty("java.class.path");
     private static final String NEW_FOLDER = "has no state here";
     private static final int WRITES = 20;
@@ -66,7 +65,7 @@ class PreviousLogReleaseTest {
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         List<Member> members = new ArrayList<>();
         for (int p = 0; p < 3; p++) {
-            members.add(serve(PREVIOUS, "old", p));
+            members.add(serve(PreviousJar.require().toString(), "old", p));
             // a member says so only after it has waited a while for the others
             while (members.get(0).process().isAlive() && !said("old-p0").contains(NEW_FOLDER)) {
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -104,7 +103,7 @@ class PreviousLogReleaseTest {
         for (int p = 0; p < 3; p++) {
             assertThat(said("new-p" + p)).doesNotContain(NEW_FOLDER, "has a new folder");
         }
-        Process oldClient = earshot(PREVIOUS, "client", "log status group.conf --patience 2m");
+        Process oldClient = earshot(PreviousJar.require().toString(), "client", "log status group.conf --patience 2m");
         assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");
 
         // the planted fault

@@ -35,13 +35,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three real members of the previous release, whose {@code earshot-cli.jar} the property {@code previous.jar}
+ * Upgrades three real members of the previous release, whose {@code earshot-cli.jar} {@link PreviousJar}
  * names. The new members have other class files of the algorithm. They are compiled and run by the JDK in
  * {@code upgrade.jdk}, by default this one.
  */
 @Tag("slow")
 class PreviousReleaseTest {
-    private static final String PREVIOUS = System.getProperty("previous.jar", "");
     private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
     private static final Path NEW_JDK = Path.of(System.getProperty("upgrade.jdk", OWN_JDK.toString()));
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -68,7 +67,7 @@ class PreviousReleaseTest {
         String upgraded = recompiled() + File.pathSeparator + CLASS_PATH;
         List<Process> members = new ArrayList<>();
         for (int p = 0; p < 3; p++) {
-            members.add(earshot(OWN_JDK, PREVIOUS, "old-p" + p, "node", "group.conf", "p" + p));
+            members.add(earshot(OWN_JDK, PreviousJar.require().toString(), "old-p" + p, "node", "group.conf", "p" + p));
         }
         Client.Settings settings = new Client.Settings(Integer.class, PidSet.all(3), 0, Duration.ofSeconds(1), false);
         try (Client connected = Client.connect(group, Protocol.of(LastVoting<Integer>::new), settings)) {
@@ -87,7 +86,7 @@ class PreviousReleaseTest {
             // the formats are unchanged, so a member can go back
             members.get(0).destroyForcibly().onExit().join();
             loadUntil(decisions -> !told(decisions, 0));
-            earshot(OWN_JDK, PREVIOUS, "back-p0", "node", "group.conf", "p0");
+            earshot(OWN_JDK, PreviousJar.require().toString(), "back-p0", "node", "group.conf", "p0");
             loadUntil(decisions -> told(decisions, 0, 1, 2));
             assertThat(said("back-p0")).contains("has read its journal");
 
@@ -111,7 +110,7 @@ class PreviousReleaseTest {
     void the_disks_of_a_group_with_both_releases_are_replaced_and_no_result_is_lost() throws Exception {
         PreviousJar.require();
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, "protocol = LastVoting"));
-        Process old = earshot(OWN_JDK, PREVIOUS, "old", "node", "group.conf", "p1");
+        Process old = earshot(OWN_JDK, PreviousJar.require().toString(), "old", "node", "group.conf", "p1");
         Client.Settings settings = new Client.Settings(Integer.class, PidSet.all(2), 0, Duration.ofMinutes(2), false);
         try (Client connected = Client.connect(group, Protocol.of(LastVoting<Integer>::new), settings)) {
             client = connected;
@@ -128,7 +127,7 @@ class PreviousReleaseTest {
                 assertHasAllResults(second);
 
                 Files.delete(folder.resolve("journal/p1/journal"));
-                old = earshot(OWN_JDK, PREVIOUS, "old-again", "node", "group.conf", "p1");
+                old = earshot(OWN_JDK, PreviousJar.require().toString(), "old-again", "node", "group.conf", "p1");
                 // it would be barred from an instance that begins before
                 await(() -> Contact.all(group, false).stream()
                         .allMatch(
@@ -226,7 +225,8 @@ class PreviousReleaseTest {
     /** It asks an upgraded member for an instance from before the upgrade. */
     private void oldClientIsServedBy(int p) throws Exception {
         String[] arguments = ("propose group.conf --from 50 --inputs 1,2,3 --through p" + p).split(" ");
-        int exit = earshot(OWN_JDK, PREVIOUS, "client", arguments).waitFor();
+        int exit = earshot(OWN_JDK, PreviousJar.require().toString(), "client", arguments)
+                .waitFor();
 
         assertThat(said("client")).containsPattern("decided +" + decided.get(50L) + "\\b");
         assertThat(exit).isZero();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dtranscripts=claims.md,README.md} replays only the pages of these names.
  */
 class TranscriptTest {
-    /** The pages that every build replays. CI replays all. */
+    /** The pages that every build replays. The stage {@code transcripts} replays all others. */
     private static final Set<String> QUICK = Set.of("README.md");
 
     /** Has a fresh folder for each page, so that none depends on what another page or an earlier build left behind. */
@@ -41,7 +41,7 @@ class TranscriptTest {
                 .flatMap(TranscriptTest::replayed);
     }
 
-    @Tag("medium")
+    @Tag("transcripts")
     @TestFactory
     Stream<DynamicTest> the_sessions_of_all_other_pages_print_what_the_documents_say() {
         return pages("").stream().filter(TranscriptTest::isLeftToCi).flatMap(TranscriptTest::replayed);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -43,7 +44,10 @@ enum Lint {
     }
 
     /** The errors and warnings, each with its file and line; {@code classes} is a folder for what javac writes. */
-    List<String> findings(Path root, Path classes) throws IOException {
+    List<String> findings(Path root, List<Path> sources, Path classes) throws IOException {
+        if (sources.isEmpty()) {
+            return List.of();
+        }
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         String tools = System.getProperty("java.class.path");
@@ -62,7 +66,7 @@ enum Lint {
                 "-d",
                 classes.toString());
         try (StandardJavaFileManager files = javac.getStandardFileManager(found, Locale.ROOT, UTF_8)) {
-            javac.getTask(null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources(root)))
+            javac.getTask(null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call();
         }
         return found.getDiagnostics().stream()
@@ -86,6 +90,29 @@ enum Lint {
             }
         }
         return sources;
+    }
+
+    /** Those of its sources that are new since the commit or differ from it, whether they are committed or not. */
+    List<Path> sourcesChangedSince(String commit, Path root) throws IOException, InterruptedException {
+        Set<Path> changed = new HashSet<>(git(root, "diff", "--name-only", "--no-renames", "-z", commit, "--"));
+        changed.addAll(git(root, "ls-files", "--others", "--exclude-standard", "-z"));
+        return sources(root).stream().filter(changed::contains).toList();
+    }
+
+    /** The files that the command lists. */
+    static List<Path> git(Path root, String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder command =
+                new ProcessBuilder("git").directory(root.toFile()).redirectErrorStream(true);
+        command.command().addAll(List.of(arguments));
+        Process git = command.start();
+        String printed = new String(git.getInputStream().readAllBytes(), UTF_8);
+        if (git.waitFor() != 0) {
+            throw new IOException(String.join(" ", command.command()) + " failed: " + printed);
+        }
+        return Stream.of(printed.split("\0"))
+                .filter(name -> name.endsWith(".java"))
+                .map(root::resolve)
+                .toList();
     }
 
     private static String compiled(Path root) throws IOException {

@@ -41,11 +41,34 @@ class LintTest {
     @ParameterizedTest
     @EnumSource
     @Execution(ExecutionMode.CONCURRENT)
-    void the_files_that_are_not_exempt_have_no_finding(Lint lint) throws IOException {
+    void the_files_that_are_not_exempt_have_no_finding(Lint lint) throws Exception {
+        // .ci/run sets it for each change; its stage lint checks all files
+        String since = System.getenv("EARSHOT_LINT_SINCE");
+        List<Path> sources = since == null ? lint.sources(ROOT) : lint.sourcesChangedSince(since, ROOT);
+
         assertThat(lint.sources(ROOT))
                 .anyMatch(file -> file.startsWith(ROOT.resolve("specs")))
                 .anyMatch(file -> file.startsWith(ROOT.resolve("maven/plugin")));
-        assertThat(String.join("\n", lint.findings(ROOT, classes))).isEmpty();
+        assertThat(String.join("\n", lint.findings(ROOT, sources, classes))).isEmpty();
+    }
+
+    @Test
+    void edited_added_and_untracked_files_have_changed_and_others_have_not() throws Exception {
+        for (String type : List.of("Same", "Edited", "Old")) {
+            plant("main", type, "");
+        }
+        Lint.git(planted, "init");
+        Lint.git(planted, "add", ".");
+        Lint.git(planted, "-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-m", "first");
+        for (String type : List.of("Edited", "Old", "Added")) {
+            plant("main", type, "// more");
+        }
+        Lint.git(planted, "add", ".");
+        plant("main", "Untracked", "");
+
+        assertThat(Lint.MAIN.sourcesChangedSince("HEAD", planted))
+                .map(file -> file.getFileName().toString())
+                .containsExactly("Added.java", "Edited.java", "Untracked.java");
     }
 
     @Test
@@ -79,7 +102,7 @@ class LintTest {
         plant("main", "New", DEREFERENCE.formatted("New"));
         plant("main", "Old", DEREFERENCE.formatted("Old"));
 
-        assertThat(Lint.MAIN.findings(planted, classes))
+        assertThat(Lint.MAIN.findings(planted, Lint.MAIN.sources(planted), classes))
                 .singleElement()
                 .asString()
                 .contains("New.java:4", "[NullAway]");
@@ -89,7 +112,7 @@ class LintTest {
     void new_main_code_must_be_null_marked() throws IOException {
         plant("main", "New", "class New {}");
 
-        assertThat(Lint.MAIN.findings(planted, classes))
+        assertThat(Lint.MAIN.findings(planted, Lint.MAIN.sources(planted), classes))
                 .singleElement()
                 .asString()
                 .contains("[RequireExplicitNullMarking]");
@@ -99,7 +122,7 @@ class LintTest {
     void a_warning_in_a_new_test_is_a_finding() throws IOException {
         plant("test", "New", "class New { byte[] of(String text) { return text.getBytes(); } }");
 
-        assertThat(Lint.TEST.findings(planted, classes))
+        assertThat(Lint.TEST.findings(planted, Lint.TEST.sources(planted), classes))
                 .singleElement()
                 .asString()
                 .contains("[DefaultCharset]");

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,10 @@ class StagesTest {
     /** Logs its call, and then runs the hook, whose exit code is its own. */
     private static final String STAND_IN = """
             #!/bin/sh
-            call=$(echo "${EARSHOT_MEDIUM_TESTS:+medium }${0##*/}" "$@" | sed 's/ -Pmedium .*/ on a newer JDK/')
+            given=${EARSHOT_MEDIUM_TESTS:+medium }${EARSHOT_LINT_SINCE:+since $EARSHOT_LINT_SINCE }
+            given=$given${EARSHOT_PREVIOUS_JAR:+after $EARSHOT_PREVIOUS_JAR }
+            [ "${0##*/}" = mvn ] || given=
+            call=$(echo "$given${0##*/}" "$@" | sed 's/ -Pmedium .* package$/ on a newer JDK/')
             [ "$1" != --commit ] || exec echo HEAD
             echo "$call" >>"$HOME/calls"
             [ "$call" != previous-release ] || echo previous.jar
@@ -30,23 +34,29 @@ class StagesTest {
             """;
 
     private static final String FORMAT = "mvn -B spotless:check -Dformat.since=HEAD";
-    private static final String BUILD = "medium mvn -B verify";
+    private static final String BUILD = "medium since HEAD after previous.jar mvn -B verify";
     private static final String PACKAGE = "mvn -B -q -Parchive -DskipTests package";
-    private static final String SLOW =
-            "mvn -B -Pheavy -Dgroups=(catalogue | slow) & !heavy -Dprevious.jar=previous.jar verify";
-    private static final String HEAVY = "heavy --minutes 3 --limit 15";
+    private static final String CATALOGUE =
+            "mvn -B -Pheavy -Dgroups=catalogue & !heavy -pl protocols,replicated-log -am verify";
+    private static final String LINT = "mvn -B -Pmedium -Darchive.phase=none -Dtest=LintTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -pl maven/lint -am verify";
+    private static final String TRANSCRIPTS = "mvn -B -Pheavy -Dgroups=transcripts -pl cli -am verify";
+    private static final String SLOW = "after previous.jar mvn -B -Pheavy -Dgroups=slow & !catalogue & !heavy verify";
     private static final String JDK = "mvn -B on a newer JDK";
 
     /** The calls of each group of stages. */
     private static final List<List<String>> GROUPS = List.of(
             List.of(FORMAT, "lint-scripts", "previous-release"),
-            List.of(BUILD),
+            List.of("previous-release", BUILD),
+            List.of(CATALOGUE),
+            List.of(LINT),
+            List.of(TRANSCRIPTS),
             List.of("neighbours", "builds surefire_2_22 surefire_3_5", "manual", JDK),
-            List.of("previous-release", SLOW),
-            List.of(HEAVY));
+            List.of("previous-release", SLOW));
 
-    private static final List<String> ALL =
-            GROUPS.stream().flatMap(List::stream).toList();
+    private static List<String> calls(List<List<String>> groups) {
+        return groups.stream().flatMap(List::stream).toList();
+    }
 
     private record Ran(int exit, String printed, List<String> calls) {}
 
@@ -69,7 +79,9 @@ class StagesTest {
         Path jdk = home.resolve(".sdkman/candidates/java/99");
         standIn(jdk.resolve("bin/javac"));
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"99\"\n");
-        Files.copy(Path.of("../.ci/run"), clone.resolve(".ci/run"));
+        for (String script : List.of(".ci/run", ".ci/release")) {
+            Files.copy(Path.of("..", script), clone.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
         Files.writeString(clone.resolve(".gitignore"), "target/\n");
         Files.writeString(clone.resolve("pom.xml"), "spotless-maven-plugin\n1.0\n</java>\n");
         shell("git init && git config user.name test && git config user.email test@example.org");
@@ -77,13 +89,13 @@ class StagesTest {
     }
 
     @Test
-    void without_arguments_all_stages_run_even_if_they_passed_before() throws Exception {
+    void without_arguments_the_stages_for_each_change_run_even_if_they_passed_before() throws Exception {
         for (int i = 0; i < 2; i++) {
             Ran ran = ci();
 
-            assertThat(ran.calls()).containsExactlyInAnyOrderElementsOf(ALL);
+            assertThat(ran.calls()).containsExactlyInAnyOrderElementsOf(calls(GROUPS.subList(0, 3)));
             assertThat(ran.exit()).isZero();
-            assertThat(ran.printed()).endsWith(" s: passed\n");
+            assertThat(ran.printed()).endsWith(" s: passed: format previous build catalogue\n");
         }
     }
 
@@ -91,7 +103,7 @@ class StagesTest {
     void named_stages_run_in_the_usual_order_and_make_what_they_need() throws Exception {
         assertThat(ci("format").calls()).containsExactly(FORMAT, "lint-scripts");
         assertThat(ci("slow", "neighbours").calls()).containsExactly(PACKAGE, "neighbours", "previous-release", SLOW);
-        assertThat(ci("neighbours", "build").calls()).containsExactly(BUILD, "neighbours");
+        assertThat(ci("neighbours", "build").calls()).containsExactly("previous-release", BUILD, "neighbours");
     }
 
     @Test
@@ -131,21 +143,14 @@ class StagesTest {
     }
 
     @Test
-    void a_slice_of_the_heavy_tests_runs_whole() throws Exception {
-        environment.put("HEAVY_SLICE", "3/8");
+    void a_release_runs_all_stages_and_then_the_heavy_tests_whose_exit_code_it_takes() throws Exception {
+        environment.put("HOOK", "case $call in heavy*) exit 2 ;; esac");
 
-        assertThat(ci("heavy").calls()).containsExactly(PACKAGE, "heavy --slice 3/8 --again --limit 15");
-    }
+        Ran ran = run(List.of("bash", ".ci/release", "--workers", "4"));
 
-    @Test
-    void a_run_that_is_over_its_time_selects_fewer_heavy_tests_and_says_so() throws Exception {
-        // the shell counts on from this value
-        environment.put("SECONDS", "3000");
-
-        Ran ran = ci("heavy");
-
-        assertThat(ran.calls()).containsExactly(PACKAGE, "heavy --minutes 1 --limit 15");
-        assertThat(ran.printed()).contains("would take the run beyond 45");
+        assertThat(ran.calls()).endsWith("heavy --workers 4");
+        assertThat(ran.calls().subList(0, ran.calls().size() - 1)).containsExactlyInAnyOrderElementsOf(calls(GROUPS));
+        assertThat(ran.exit()).isEqualTo(2);
     }
 
     @Test
@@ -172,16 +177,29 @@ class StagesTest {
         Ran list = ci("--list");
 
         assertThat(help.printed()).startsWith("Usage: .ci/run ");
-        assertThat(list.printed().lines().map(line -> line.split(" ")[0]))
+        assertThat(list.printed().lines().map(line -> line.split("  ")[0]))
                 .containsExactly(
-                        "format", "previous", "build", "neighbours", "adoption", "manual", "jdk", "slow", "heavy");
-        assertThat(List.of(help, list))
+                        "For each change:",
+                        "format",
+                        "previous",
+                        "build",
+                        "catalogue",
+                        "",
+                        "Also for a release:",
+                        "lint",
+                        "transcripts",
+                        "neighbours",
+                        "adoption",
+                        "manual",
+                        "jdk",
+                        "slow");
+        assertThat(List.of(help, list, run(List.of("bash", ".ci/release", "--help"))))
                 .allMatch(ran -> ran.exit() == 0 && ran.calls().isEmpty());
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
                         "error: 'biuld' is neither an option nor a stage; the stages are format, previous, build,"
-                                + " neighbours, adoption, manual, jdk, slow, heavy\n",
+                                + " catalogue, lint, transcripts, neighbours, adoption, manual, jdk, slow\n",
                         List.of()));
     }
 
@@ -193,7 +211,7 @@ class StagesTest {
 
     private Ran failingAt(String call) throws Exception {
         environment.put("HOOK", "[ \"$call\" != '" + call + "' ]");
-        Ran ran = ci();
+        Ran ran = run(List.of("bash", ".ci/release"));
         environment.clear();
         return ran;
     }

@@ -38,9 +38,18 @@ final class Checkout {
     /** Changes with the environment, and with the name, mode or content of an input. It is the same in every clone. */
     String key(PartInputs inputs) {
         return keys.computeIfAbsent(inputs, any -> {
-            String listing = files(inputs).map(entries::get).collect(joining("\0"));
+            String listing = files(inputs)
+                    .map(path -> inputs.readsOnlyTablesOf(path) ? path + tables(path) : entries.get(path))
+                    .collect(joining("\0"));
             return git(environment + "\0" + listing, "hash-object", "--stdin").substring(0, 16);
         });
+    }
+
+    private String tables(String page) {
+        return git("", "show", ":" + page)
+                .lines()
+                .filter(line -> line.startsWith("|"))
+                .collect(joining("\n"));
     }
 
     /** The inputs that were edited, added or deleted after the index was made. */

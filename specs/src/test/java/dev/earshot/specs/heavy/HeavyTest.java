@@ -146,20 +146,6 @@ class HeavyTest {
         assertThat(file).hasContent("m/T#a\tk\t100\nm/T#b\told\t30");
     }
 
-    @Tag("medium")
-    @Test
-    void a_sample_has_stale_parts_that_fit_into_the_time() throws IOException {
-        Files.writeString(
-                folder.resolve("passes"),
-                "m/T#a\t-\t50\nm/T#b\t-\t50\nm/T#c\t-\t50\nm/T#long\t-\t61\nm/T#passed\tk\t1\n");
-        List<HeavyPart> all = named("a", "b", "c", "long", "passed", "unmeasured");
-
-        assertThat(run(all, "--minutes", "1").due(all))
-                .hasSize(2)
-                .isSubsetOf(named("a", "b", "c"))
-                .isEqualTo(run(all, "--minutes", "1").due(all));
-    }
-
     @Test
     void each_part_is_in_one_slice() {
         assertThat(new Options("--slice", "0/2").select(named("a", "b", "c"))).isEqualTo(named("a", "c"));

@@ -15,9 +15,6 @@ final class Options {
     int slices = 1;
     Duration limit = Duration.ofHours(1);
 
-    /** The time to fill; 0 for no limit. */
-    int minutes;
-
     Options(String... arguments) {
         var rest = List.of(arguments).iterator();
         while (rest.hasNext()) {
@@ -28,12 +25,11 @@ final class Options {
                 case "--workers" -> workers = positive(word, rest.hasNext() ? rest.next() : "");
                 case "--limit" -> limit = Duration.ofMinutes(positive(word, rest.hasNext() ? rest.next() : ""));
                 case "--slice" -> slice(rest.hasNext() ? rest.next() : "");
-                case "--minutes" -> minutes = positive(word, rest.hasNext() ? rest.next() : "");
                 default -> selectors.add(word);
             }
         }
-        if (status && (again || minutes > 0)) {
-            throw new IllegalArgumentException("--status runs nothing; leave out --again and --minutes");
+        if (status && again) {
+            throw new IllegalArgumentException("--status runs nothing; leave out --again");
         }
     }
 

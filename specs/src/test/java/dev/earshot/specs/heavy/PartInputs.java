@@ -16,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public record PartInputs(String module, List<String> globs) {
     public static final String TABLE = ".ci/heavy-inputs.tsv";
 
+    private static final String TABLES = "#tables";
+
     private static final Map<String, PathMatcher> MATCHERS = new ConcurrentHashMap<>();
 
     /**
@@ -46,14 +48,21 @@ public record PartInputs(String module, List<String> globs) {
 
     /** @param path relative to the root */
     public boolean contains(String path) {
-        boolean isInput = false;
-        for (String glob : globs) {
-            boolean removes = glob.startsWith("!");
-            if (matches(removes ? glob.substring(1) : glob, path)) {
-                isInput = !removes;
-            }
-        }
-        return isInput;
+        return !deciding(path).startsWith("!");
+    }
+
+    /** Whether the part reads only the tables of this page, so that its prose can be reworded. */
+    boolean readsOnlyTablesOf(String path) {
+        return deciding(path).endsWith(TABLES);
+    }
+
+    private String deciding(String path) {
+        return globs.stream().filter(glob -> matches(files(glob), path)).reduce("!", (earlier, later) -> later);
+    }
+
+    private static String files(String glob) {
+        return glob.substring(
+                glob.startsWith("!") ? 1 : 0, glob.length() - (glob.endsWith(TABLES) ? TABLES.length() : 0));
     }
 
     private static boolean matches(String glob, String path) {

@@ -79,7 +79,7 @@ class PassKeysTest {
         "cli/src/main/java/dev/earshot/cli/verify/VerifyCommand.java, Corpus Figures Shard",
         "rounds-runtime/src/main/java/dev/earshot/runtime/core/Rounds.java, Figures Shard",
         "docs/examples/Raft.java, Figures Shard",
-        "docs/measure/studies.md, Figures",
+        "docs/measure/studies.md, ''",
         "docs/start/install.md, ''",
         "CHANGELOG.md, ''",
         "verifier/src/test/java/ProverTest.java, ''",
@@ -93,6 +93,32 @@ class PassKeysTest {
         clone.shell("echo more >>" + file);
 
         assertThat(stale(clone.checkout("17"))).isEqualTo(voided);
+    }
+
+    @Test
+    void a_new_row_of_a_table_voids_the_passes_of_the_parts_that_check_it() throws IOException {
+        SampleClone clone = clone("a", "docs/measure/studies.md");
+        passAll(clone.checkout("17"));
+
+        clone.shell("printf '\\n| none | 20 |' >>docs/measure/studies.md");
+
+        assertThat(stale(clone.checkout("17"))).isEqualTo("Figures");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OtherSystems", "FinishedProofs", "Figures", "Drafts", "Corpus"})
+    void no_long_test_is_voided_by_rewording_the_manual(String test) throws IOException {
+        PartInputs inputs =
+                PartInputs.of("cli", test + "Test", List.of(), Files.readAllLines(Path.of("..", PartInputs.TABLE)));
+
+        assertThat(List.of(
+                        "README.md",
+                        "corpus/README.md",
+                        "benchmarks/README.md",
+                        "docs/prove/proofs.md",
+                        "docs/measure/studies.md",
+                        "docs/start/install.md"))
+                .allMatch(page -> !inputs.contains(page) || inputs.readsOnlyTablesOf(page));
     }
 
     @ParameterizedTest

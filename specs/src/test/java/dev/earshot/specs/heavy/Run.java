@@ -7,13 +7,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,29 +43,9 @@ final class Run {
 
     /** Those of the parts that this run is to execute. */
     List<HeavyPart> due(List<HeavyPart> parts) {
-        List<HeavyPart> due = parts.stream()
+        return parts.stream()
                 .filter(part -> options.again || !passes.holdsFor(part))
                 .toList();
-        return options.minutes == 0 ? due : fitting(due);
-    }
-
-    /** A sample that fills the time of the workers. The keys seed it, so equal inputs give the same sample. */
-    private List<HeavyPart> fitting(List<HeavyPart> parts) {
-        List<HeavyPart> shuffled = new ArrayList<>(parts);
-        Collections.shuffle(
-                shuffled, new Random(parts.stream().map(HeavyPart::key).toList().hashCode()));
-        long perWorker = 60L * options.minutes;
-        long left = perWorker * options.workers;
-        List<HeavyPart> chosen = new ArrayList<>();
-        for (HeavyPart part : shuffled) {
-            if (passes.seconds(part) <= Math.min(left, perWorker)) {
-                chosen.add(part);
-                left -= passes.seconds(part);
-            }
-        }
-        // the longest first, so that the workers end at about the same time
-        chosen.sort(Comparator.comparingLong(passes::seconds).reversed());
-        return chosen;
     }
 
     private Path log(HeavyPart part) {
