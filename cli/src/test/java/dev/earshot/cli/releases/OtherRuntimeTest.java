@@ -44,7 +44,7 @@ class OtherRuntimeTest {
     }
 
     private static List<Path> frozen(Predicate<String> name) throws IOException {
-        try (Stream<Path> files = Stream.concat(Files.walk(RELEASES), Files.walk(TESTS.resolve("golden")))) {
+        try (Stream<Path> files = Files.walk(TESTS)) {
             return files.filter(file -> name.test(file.getFileName().toString()))
                     .map(TESTS::relativize)
                     .sorted()
