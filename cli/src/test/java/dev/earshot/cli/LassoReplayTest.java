@@ -23,10 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A saved lasso keeps its loop, and is replayed whole. */
+/** A saved lasso keeps its loop, and is replayed whole if the loop holds of the present code. */
 @NullMarked
 class LassoReplayTest {
     private static final Path FROZEN = Path.of(
@@ -107,10 +110,8 @@ class LassoReplayTest {
                         "REFUTED  Flipping.ends: done",
                         "  -- rounds 2 to 3 can repeat forever without reaching the goal --\n  2 Flip",
                         "  3 Flip",
-                        "  note: the search that recorded this run found that its loop can repeat forever, so that the"
-                                + " goal is never reached; the replay went through the loop once, and its verdicts are about"
-                                + " that finite run, and checked no claim after the violation in round 1\n")
-                .endsWith(" rounds=3 same=true\n");
+                        "  for ever: the loop can repeat without ever reaching the goal of \"ends\"; no claim was checked after the violation in round 1\n")
+                .endsWith(" for_ever=1 rounds=3 same=true\n");
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(folder.resolve("again.itf.json")).hasContent(lasso());
     }
@@ -141,6 +142,78 @@ class LassoReplayTest {
         Ran ran = Ran.in(folder, "replay", FROZEN.toString());
 
         assertThat(ran.out()).contains("REPLAYED 1 round", "-- round 1 can repeat forever");
-        assertThat(ran.exit()).isZero();
+        assertThat(ran.out()).doesNotContain("undecided").endsWith(" for_ever=1 rounds=1 same=true\n");
+        assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    /** The lasso that explore finds for UniformVote, replayed with a piece of that class replaced. */
+    private Ran replayedAfterEdit(String before, String after) throws IOException {
+        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/UniformVote.java"))
+                .replace("allDecided());", "allDecided()).times(2);");
+        Path found = Javac.compiled(folder.resolve("found"), "tutorial.UniformVote", source);
+        Ran explored = Ran.in(
+                folder,
+                "explore",
+                "tutorial.UniformVote",
+                "-cp",
+                found.toString(),
+                "--n",
+                "4",
+                "--always",
+                "more-than(2/3)");
+        assertThat(explored.exit()).isEqualTo(1);
+        assertThat(source).contains(before);
+        Path edited = Javac.compiled(folder.resolve("edited"), "tutorial.UniformVote", source.replace(before, after));
+        return Ran.in(
+                folder,
+                "replay",
+                "target/earshot/explore-UniformVote-all-decide-for-ever.itf.json",
+                "-cp",
+                edited.toString(),
+                "--save",
+                "again.itf.json");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            int x;                     | int x;
+            x = in.smallestMostOften() | x = phase() >= 2 && in.size() < 3 ? in.min() : in.smallestMostOften()
+            Consensus.allDecided()     | g -> g.forAll(p -> p.x == 7)
+            """)
+    void a_lasso_exits_with_1_if_its_loop_holds_of_the_present_code(String before, String after) throws IOException {
+        Ran ran = replayedAfterEdit(before, after);
+
+        assertThat(ran.out())
+                .contains("  for ever: the loop can repeat without ever reaching the goal of \"all decide\"\n")
+                .endsWith(" for_ever=1 rounds=1 same=true\n");
+        assertThat(ran.exit()).isEqualTo(1);
+        assertThat(folder.resolve("again.itf.json")).content().contains("\"loop\": 0");
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x = in.smallestMostOften() | x = phase() >= 2 ? in.min() : in.smallestMostOften()       | after round 3 the state is not the one in which it began
+            x = in.smallestMostOften() | x = phase() % 40 == 39 ? in.min() : in.smallestMostOften() | after round 40 the state is not the one in which it began
+            x = in.smallestMostOften() | x = phase() >= 5000 ? in.min() : in.smallestMostOften()    | later laps may differ, since they have other round numbers
+            x = in.smallestMostOften() | x = System.nanoTime() == 7 ? 5 : in.smallestMostOften()    | the code may be nondeterministic
+            x = in.smallestMostOften() | if (phase() == 3) throw new IllegalStateException(); x = in.smallestMostOften() | UniformVote.Vote.update of p0 in round 4 threw
+            Consensus.allDecided()     | g -> g.forAll(p -> p.x >= 0)                               | it reaches the goal of "all decide" in round 1
+            Consensus.allDecided()     | g -> g.phase() > 9                                         | it reaches the goal of "all decide" in round 10
+            // region termination      | spec.assume(PerRound.uniform());                           | round 1 breaks the assumption
+            // region termination      | spec.assume("early", g -> g.phase() < 4);                  | round 5 breaks the assumption "early"
+            // region termination      | if (spec != null) return;                                  | no termination is claimed
+            """)
+    void a_loop_that_an_edit_makes_false_is_dropped_though_the_states_are_as_recorded(
+            String before, String after, String why) throws IOException {
+        Ran ran = replayedAfterEdit(before, after);
+
+        assertThat(ran.out())
+                .contains("  differs from what was recorded: the loop is dropped: " + why)
+                .doesNotContain("forever", "for ever")
+                .endsWith(" same=false\n");
+        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(folder.resolve("again.itf.json")).content().doesNotContain("\"loop\"");
     }
 }

@@ -60,6 +60,24 @@ class WorkbenchPageTest {
                 + "'] > :not(title, .line, .hit)");
     }
 
+    /** Saves the tutorial's UniformVote as an editor would, with each of these texts replaced by the next one. */
+    private String uniformVote(String... edits) throws IOException {
+        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/UniformVote.java"));
+        for (int i = 0; i < edits.length; i += 2) {
+            assertThat(source).contains(edits[i]);
+            source = source.replace(edits[i], edits[i + 1]);
+        }
+        Path file = Files.createDirectories(folder.resolve("tutorial")).resolve("UniformVote.java");
+        Files.move(Files.writeString(folder.resolve("saving"), source), file, StandardCopyOption.ATOMIC_MOVE);
+        return "tutorial/UniformVote.java";
+    }
+
+    /** Waits until the element with this id has this text. */
+    private static void await(String id, String text) {
+        browser.find("//*[@id='" + id + "'][contains(., '" + text + "')]");
+        browser.idle();
+    }
+
     @Test
     void the_tutorial_s_run_is_built_by_hand_saved_replayed_and_compiled() throws Exception {
         Tutorial.compiled(folder, "MajorityVote");
@@ -227,6 +245,29 @@ class WorkbenchPageTest {
             assertThat(status("LastVoting: agreement")).isEqualTo("true");
             assertThat(served.post("view", "").get("branches")).hasSize(1);
             assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void the_loop_of_a_lasso_is_judged_again_when_the_code_changes() throws Exception {
+        try (ServedWorkbench served = shown(uniformVote("uniformMoreThan", "moreThan"))) {
+            browser.click("//*[@id='verdicts']//button[contains(., 'never suffice')]");
+            assertThat(browser.text("#marked")).contains("round 1 can repeat forever");
+
+            uniformVote("uniformMoreThan", "moreThan", "x = in.smallest", "x = phase() >= 2 ? in.min() : in.smallest");
+            await("dropped", "after round 3 the state is not the one in which it began");
+            assertThat(browser.text(".run")).doesNotContain("forever", "in the loop");
+            assertThat(browser.saved("ITF", "UniformVote.itf.json")).content().doesNotContain("\"loop\"");
+
+            uniformVote("uniformMoreThan", "moreThan", "Consensus.allDecided()", "g -> g.forAll(p -> p.x >= 0)");
+            await("dropped", "it reaches the goal of \"all decide\" in round 1");
+            assertThat(served.post("export", "branch=2&format=html").get("text").asText())
+                    .doesNotContain("forever");
+
+            String other =
+                    "spec.termination(\"seven\").when(PerRound.complete()).then(\"7\", g -> g.exists(p -> p.x == 7));";
+            uniformVote("Consensus.allDecided()", "g -> g.forAll(p -> p.x >= 0)", "// endregion", other);
+            await("marked", "round 1 can repeat forever without reaching the goal of \"seven\"");
         }
     }
 }

@@ -7,10 +7,12 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +122,12 @@ class FairCycleTest {
     private static FairCycle.Found found(String name, int n, List<String> always, List<String> recurrent) {
         FairCycle cycle = cycle(name, n, always, recurrent);
         assertThat(cycle).isInstanceOf(FairCycle.Found.class);
-        return (FairCycle.Found) cycle;
+        FairCycle.Found found = (FairCycle.Found) cycle;
+        Trace lasso = found.trace();
+        assertThat(LassoCheck.of(lasso.protocol().orElseThrow(), lasso.schedule(), found.start())
+                        .doubt())
+                .isEmpty();
+        return found;
     }
 
     private static FairCycle cycle(String name, int n, List<String> always, List<String> recurrent) {

@@ -77,6 +77,12 @@ public final class ObservedRunVerdicts {
         account.record(termination, ClaimStatus.HOLDS);
     }
 
+    /** The answer for a lasso that violates no claim, and never reaches the goals of these terminations. */
+    public Answer endless(List<String> terminations, Answer answer) {
+        terminations.forEach(account::refute);
+        return answer.accounted(account, "");
+    }
+
     /** What the claims add up to. */
     public OverallOutcome outcome() {
         return account.outcome();

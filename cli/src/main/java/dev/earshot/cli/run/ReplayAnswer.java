@@ -16,6 +16,7 @@ import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param window the part that the text shows
  * @param onAkka how the run on Akka differs from it; empty if it does not, or was not asked for
  * @param fromRecord how the run in lock-step differs from what was recorded
+ * @param endless present if the run is a lasso whose loop can repeat forever
  * @param migration how the recorded states were adapted before they were compared
  * @param edit present if the schedule is not the recorded one
  */
@@ -44,6 +46,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         StepRange window,
         Optional<String> onAkka,
         Optional<String> fromRecord,
+        Optional<LassoCheck.Result> endless,
         Optional<String> migration,
         Optional<Edit> edit) {
     /**
@@ -69,7 +72,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     Answer answer(int tableWidth) {
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
-        Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
+        Exit exit = refuted || goesOnForever() ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
         Answer answer = new Answer(exit, text(table(shown, window, tableWidth)), data(shown.table()), summary(refuted));
         if (refuted) {
             return ObservedRunVerdicts.refuted(
@@ -80,7 +83,8 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
             undecided.allowNoClaims();
             return answer.accounted(undecided, "");
         }
-        return new ObservedRunVerdicts(protocol, held()).unrefuted(answer);
+        ObservedRunVerdicts verdicts = new ObservedRunVerdicts(protocol, held());
+        return endless.map(loop -> verdicts.endless(loop.missed(), answer)).orElseGet(() -> verdicts.unrefuted(answer));
     }
 
     /** A refutation counts on another engine only if that engine did the same as lock-step. */
@@ -88,6 +92,10 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return trace.violation()
                 .filter(violation -> onAkka.isEmpty())
                 .map(violation -> new Refutation<>(protocol, trace, false));
+    }
+
+    private boolean goesOnForever() {
+        return endless.isPresent() && onAkka.isEmpty();
     }
 
     private boolean isOnAkka() {
@@ -103,9 +111,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         text.append(refutation()
                 .map(it -> it.textOfReplay(isOnAkka() ? "executed on Akka" : "executed", table))
                 .orElseGet(() -> unrefuted(table)));
-        if (shown.loop().isPresent()) {
-            text.append("  note: ").append(lasso()).append('\n');
-        }
+        endless.ifPresent(it -> text.append("  for ever: ").append(lasso(it)).append('\n'));
         onAkka.ifPresent(it -> text.append("  the run on Akka differs from the lock-step run shown here: ")
                 .append(it)
                 .append('\n'));
@@ -117,12 +123,10 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return text.toString();
     }
 
-    /** A replay cannot tell that a loop goes on, so the note says who did. */
-    private String lasso() {
+    private String lasso(LassoCheck.Result loop) {
         int broken = trace.schedule().rounds().size();
-        return "the search that recorded this run found that its loop can repeat forever, so that the goal is never"
-                + " reached; the replay went through the loop once, and its verdicts are about that finite run"
-                + (broken < rounds() ? ", and checked no claim after the violation in round " + broken : "");
+        return "the loop can repeat without ever reaching " + loop.goals()
+                + (broken < rounds() ? "; no claim was checked after the violation in round " + broken : "");
     }
 
     private List<String> notes(Edit edit) {
@@ -178,6 +182,9 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         summary.put("held", heldAll ? Words.held(held()) : 0);
         summary.put("refuted", refuted ? 1 : 0);
         summary.put("not_inductive", refutation().isPresent() && !refuted ? 1 : 0);
+        if (goesOnForever()) {
+            summary.put("for_ever", 1);
+        }
         summary.put("rounds", rounds());
         summary.put("same", fromRecord.isEmpty() && onAkka.isEmpty());
         return summary;

@@ -21,6 +21,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.output.ProtocolOutput;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "replay",
         description = {
             "Execute the run in FILE again, in lock-step rounds or on Akka, and check its claims.",
-            "FILE is one that verify, explore, sample or run has written. If the code departs from the recording, the exit code is 2 unless a claim is refuted. On Akka every process"
+            "FILE is one that verify, explore, sample or run has written. If the code departs from the recording, the exit code is 2 unless a claim is refuted. A lasso whose loop can repeat forever gives 1. On Akka every process"
                     + " hears just whom it heard, and its states are compared with those of lock-step.",
             "--cut, --add and --hear change the schedule first. They number rounds as the table does, from 1."
         })
@@ -126,7 +127,11 @@ public final class ReplayCommand extends Question {
                 ? Optional.empty()
                 : recording.firstDifference(whole.orElseGet(
                         () -> edited ? executed(protocol, recording.schedule(), recording.violation()) : trace));
-        Trace shown = whole.filter(it -> !edited && it.loop().isPresent()).orElse(trace);
+        Optional<Trace> looping = whole.filter(it -> !edited && it.loop().isPresent());
+        Optional<LassoCheck.Result> loop = looping.map(
+                it -> LassoCheck.of(protocol, it.schedule(), it.loop().orElseThrow()));
+        Optional<LassoCheck.Result> endless = loop.filter(LassoCheck.Result::holds);
+        Trace shown = endless.isPresent() ? looping.orElseThrow() : trace;
         StepRange window = outputs.window(shown.schedule());
         outputs.write(console, protocol, shown, window);
         StepPrints.show(prints(console), protocol, shown.schedule(), window);
@@ -141,7 +146,9 @@ public final class ReplayCommand extends Question {
                         shown,
                         window,
                         onAkka,
-                        fromRecord,
+                        fromRecord.or(
+                                () -> loop.flatMap(LassoCheck.Result::doubt).map(why -> "the loop is dropped: " + why)),
+                        endless,
                         byHand ? Optional.empty() : migration,
                         edit)
                 .answer(console.tableWidth());

@@ -105,6 +105,7 @@ export function picture(view) {
     stepper(view),
     view.marked.length > 0 && div({ class: 'bar', id: 'marked' },
       view.marked.map(({ first, text }) => action(text, () => goTo(first), { class: 'link' }))),
+    view.dropped && p({ id: 'dropped', class: 'open' }, `The loop of this lasso is dropped: ${view.dropped}`),
     div({ class: 'sheet', key: 'sheet', tabindex: 0, role: 'group', 'aria-label': 'Space-time diagram' },
       first > 0 && action('↑ Earlier rounds', () => goTo(first), { class: 'more' }),
       div({ class: 'diagrams' },

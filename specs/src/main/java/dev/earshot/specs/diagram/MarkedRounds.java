@@ -63,12 +63,17 @@ public record MarkedRounds(Kind kind, int first, int last, String termination) {
 
     /** As in {@code rounds 5 to 8 are good rounds of "all decide"}. */
     public String sentence(RunView run) {
+        return sentence(run, "the goal");
+    }
+
+    /** The same, with these words for the goal that a loop misses. */
+    public String sentence(RunView run, String goal) {
         int from = run.steps().get(first).round();
         String rounds = first == last ? "round " + from : "rounds " + from + " to " + (from + last - first);
         return switch (kind) {
             case GOOD ->
                 rounds + (first == last ? " is a good round" : " are good rounds") + " of \"" + termination + '"';
-            case LOOP -> rounds + " can repeat forever without reaching the goal";
+            case LOOP -> rounds + " can repeat forever without reaching " + goal;
         };
     }
 }

@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.diagnosis.TerminationDiagnosis.Answer;
 import dev.earshot.verifier.explore.search.GoodRoundSearches;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.Trial;
 import java.nio.file.Path;
@@ -123,6 +124,12 @@ class RandomGoodRoundsTest {
                 .isEqualTo(crashes);
         assertThat(found.answer()).as(what).isNotEqualTo(Answer.UNDECIDED);
         assertThat(found.lasso().isPresent()).as(what).isEqualTo(times.isEmpty());
+        found.lasso()
+                .ifPresent(lasso -> assertThat(LassoCheck.of(
+                                        protocol, lasso.schedule(), lasso.loop().orElseThrow())
+                                .doubt())
+                        .as(what)
+                        .isEmpty());
         assertThat(GoodRoundSearches.refutation(protocol, Sketch.among(2), "ends")
                         .isEmpty())
                 .as(what)

@@ -11,7 +11,6 @@ import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
@@ -88,9 +87,8 @@ final class DraftFactory {
                     "the code behaves differently from the recording '" + name + "': " + difference.get(),
                     List.of(draft));
         }
-        ScheduleDraft opened = file.lasso(recording)
-                .map(lasso -> draft.withLoop(DraftLoop.of(lasso.loop(), RunView.of(lasso.executed(protocol)))))
-                .orElse(draft);
+        ScheduleDraft opened =
+                file.lasso(recording).map(lasso -> draft.withLoop(lasso.loop())).orElse(draft);
         return new Done("", List.of(opened));
     }
 

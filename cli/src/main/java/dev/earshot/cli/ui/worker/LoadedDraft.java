@@ -18,6 +18,7 @@ import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class LoadedDraft {
 
     private @Nullable RunView executed;
     private @Nullable String sharing;
+    private Optional<LassoCheck.Result> lasso = Optional.empty();
 
     /** @throws InputException if the draft does not fit the class */
     LoadedDraft(Protocol<?> protocol, ScheduleDraft draft, IntConsumer progress) {
@@ -162,8 +164,7 @@ final class LoadedDraft {
         if (executed == null) {
             Lockstep<?> before = protocol.sharesNothing() ? null : after(0);
             RunView run = RunView.execute(protocol, schedule(draft.rounds().size()), progress);
-            DraftLoop loop = draft.loop();
-            executed = loop == null ? run : loop.markedIn(run);
+            executed = judged(run);
             try {
                 Optional.ofNullable(before).ifPresent(Lockstep::refuseSharing);
             } catch (ProtocolException e) {
@@ -171,6 +172,23 @@ final class LoadedDraft {
             }
         }
         return executed;
+    }
+
+    /** A draft outlives the code for which its loop was found, so the loop is marked only if it holds of this code. */
+    private RunView judged(RunView run) {
+        Integer start = draft.loop();
+        if (start == null) {
+            return run;
+        }
+        LassoCheck.Result result =
+                LassoCheck.of(protocol, schedule(draft.rounds().size()), start);
+        lasso = Optional.of(result);
+        return result.holds() ? run.withLoop(start) : run;
+    }
+
+    /** What was found of the draft's loop when the run was executed; empty if it has none. */
+    Optional<LassoCheck.Result> lasso() {
+        return lasso;
     }
 
     /** What the processes were seen to share besides messages when the run was executed. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol the name of the algorithm's class
  * @param start the state in which the run begins, unless that is the initial one
- * @param loop that of a lasso; every edit drops it
+ * @param loop in a lasso, the index of the first round that is said to repeat; every edit drops it
  */
 public record ScheduleDraft(
         String protocol,
@@ -26,7 +26,7 @@ public record ScheduleDraft(
         List<Coin> coins,
         List<Round> rounds,
         @Nullable Start start,
-        @Nullable DraftLoop loop)
+        @Nullable Integer loop)
         implements Serializable {
     /** The largest n. */
     public static final int PROCESSES = 64;
@@ -160,7 +160,7 @@ public record ScheduleDraft(
         return new ScheduleDraft(protocol, parameters, inputs, leaders, tosses, rounds, start);
     }
 
-    ScheduleDraft withLoop(DraftLoop found) {
+    ScheduleDraft withLoop(int found) {
         return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, start, found);
     }
 

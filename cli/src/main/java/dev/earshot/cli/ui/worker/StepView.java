@@ -4,6 +4,7 @@ import dev.earshot.cli.options.ValueText;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.diagram.ClaimEvaluation;
+import dev.earshot.specs.diagram.MarkedRounds;
 import dev.earshot.specs.diagram.ProcessStep;
 import dev.earshot.specs.diagram.RunStep;
 import dev.earshot.specs.diagram.RunView;
@@ -11,6 +12,7 @@ import dev.earshot.specs.diagram.SpaceTimeSvg;
 import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.verifier.explore.search.LassoCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +80,9 @@ final class StepView {
                             JsonBuilder.of("first", window.firstStep())
                                     .and("last", Math.min(window.lastStep(), run.last())))
                     .and("marked", marked(run))
+                    .and(
+                            "dropped",
+                            loaded.lasso().flatMap(LassoCheck.Result::doubt).orElse(null))
                     .and("executed", run.last())
                     .and("thrown", thrown(run))
                     .and("sharing", loaded.sharing())
@@ -87,10 +92,19 @@ final class StepView {
         return json;
     }
 
-    private static List<JsonBuilder> marked(RunView run) {
+    private List<JsonBuilder> marked(RunView run) {
         return run.marked().stream()
-                .map(it -> JsonBuilder.of("first", it.first()).and("text", it.sentence(run)))
+                .map(it -> JsonBuilder.of("first", it.first()).and("text", sentence(it, run)))
                 .toList();
+    }
+
+    /** A lasso does not record its termination, so among several the sentence names those that it misses. */
+    private String sentence(MarkedRounds marked, RunView run) {
+        return loaded.lasso()
+                .filter(any -> marked.kind() == MarkedRounds.Kind.LOOP
+                        && protocol.spec().terminations().size() > 1)
+                .map(lasso -> marked.sentence(run, lasso.goals()))
+                .orElseGet(() -> marked.sentence(run));
     }
 
     private @Nullable JsonBuilder start() {

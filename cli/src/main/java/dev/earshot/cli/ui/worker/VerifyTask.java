@@ -7,7 +7,6 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
 import dev.earshot.cli.verify.SourceFolders;
 import dev.earshot.cli.verify.VerifyCommand;
-import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ClaimAccounting;
@@ -147,7 +146,7 @@ final class VerifyTask {
                 .ifPresent(lasso -> {
                     row.and("run", runs.size());
                     runs.add(LoadedDraft.draft(protocol, lasso.schedule())
-                            .withLoop(DraftLoop.of(lasso.loop().orElseThrow(), RunView.of(lasso))));
+                            .withLoop(lasso.loop().orElseThrow()));
                 });
         return row;
     }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +71,7 @@ class TaskDispatcherTest {
     }
 
     @Test
-    void a_lasso_keeps_its_loop_until_it_is_edited_or_its_states_change() throws IOException {
+    void a_lasso_keeps_its_loop_until_it_is_edited_or_the_loop_is_false() throws IOException {
         Path frozen = Path.of(System.getProperty("basedir", "."), "src/test/resources/lassos/version-6.itf.json");
         draft = call(Task.READ, RequestForm.EMPTY.with("name", "lasso").with("text", Files.readString(frozen)))
                 .drafts()
@@ -86,9 +85,24 @@ class TaskDispatcherTest {
         edit("add&count=1");
         assertThat(view(0).get("marked")).isEmpty();
 
-        // as after a recompilation
-        draft = opened.withSetup(Map.of(), List.of("1", "1", "1")).withLoop(Objects.requireNonNull(opened.loop()));
+        draft = opened.withRounds(List.of(ScheduleDraft.Round.of(3, (p, q) -> true)))
+                .withLoop(0);
         assertThat(view(0).get("marked")).isEmpty();
+        assertThat(view(0).get("dropped").asText())
+                .isEqualTo("it reaches the goal of \"all decide after two good rounds\" in round 1");
+        assertThat(savedAndRead().loop()).isNull();
+    }
+
+    @Test
+    void a_loop_is_dropped_if_the_code_has_got_longer_phases() throws IOException {
+        create("protocol=LastVoting");
+        edit("split&at=1&process=1&onward=1", "cut&at=1&process=2&onward=1");
+        ScheduleDraft silent = draft;
+
+        draft = silent.withLoop(0);
+        assertThat(view(0).at("/marked/0/text").asText()).startsWith("rounds 1 to 4 can repeat forever");
+        draft = silent.withLoop(3);
+        assertThat(view(0).get("dropped").asText()).isEqualTo("it does not consist of whole phases");
     }
 
     @Test

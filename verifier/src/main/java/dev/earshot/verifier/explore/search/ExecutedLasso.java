@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -38,16 +39,16 @@ record ExecutedLasso<P extends RoundProcess<?, ?>>(
             if (!conditions.apply((round - start) % length).stream().allMatch(run::keeps)) {
                 throw failure("breaks a condition", round);
             }
-            if (isAtGoal(run)) {
+            if (isAtGoal(phases.links().get(phases.links().size() - 1).claim(), run)) {
                 throw failure("reaches its goal", round);
             }
         }
         return firstRounds(start + length).withLoop(start);
     }
 
-    private boolean isAtGoal(Lockstep<P> run) {
+    static <P extends RoundProcess<?, ?>> boolean isAtGoal(StateClaim<P> goal, Lockstep<P> run) {
         try {
-            return phases.links().get(phases.links().size() - 1).claim().holds(run.now());
+            return goal.holds(run.now());
         } catch (RuntimeException e) {
             // as in the search, a goal that throws is not reached
             return false;
