@@ -113,6 +113,23 @@ final class Browser implements AutoCloseable {
         click("//button[normalize-space()='" + button + "']");
     }
 
+    /** Clicks the buttons before the server can answer the first, as a user does while the code is slow. */
+    void pressAtOnce(String... buttons) {
+        driver.executeScript("""
+                const all = [...document.querySelectorAll('button')];
+                for (const text of arguments) all.find((button) => button.textContent === text).click();
+                """, (Object[]) buttons);
+        idle();
+    }
+
+    /** Clicks as the second click of a double click does. */
+    void pressAgain(String button) {
+        driver.executeScript(
+                "arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))",
+                find("//button[normalize-space()='" + button + "']"));
+        idle();
+    }
+
     void choose(String label, String option) {
         click("//select[@aria-label='" + label + "']/option[.='" + option + "']");
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -268,6 +269,56 @@ class WorkbenchPageTest {
                     "spec.termination(\"seven\").when(PerRound.complete()).then(\"7\", g -> g.exists(p -> p.x == 7));";
             uniformVote("Consensus.allDecided()", "g -> g.forAll(p -> p.x >= 0)", "// endregion", other);
             await("marked", "round 1 can repeat forever without reaching the goal of \"seven\"");
+        }
+    }
+
+    private static List<String> branches(ServedWorkbench served) throws IOException {
+        return served.post("view", "").get("branches").findValuesAsText("id");
+    }
+
+    private static int rounds(ServedWorkbench served, int branch) throws IOException {
+        return served.post("view", "at=0&branch=" + branch).at("/view/rounds").asInt();
+    }
+
+    @Test
+    void close_closes_only_the_branch_that_was_shown_and_can_be_undone() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.press("Branch");
+            browser.press("1 OneThirdRule");
+            browser.press("+ 10");
+
+            browser.pressAtOnce("Close", "Close");
+            browser.pressAgain("Close");
+            assertThat(branches(served)).containsExactly("2");
+
+            browser.press("Close");
+            assertThat(branches(served)).isEmpty();
+            browser.press("Reopen");
+            browser.press("Reopen");
+            assertThat(branches(served)).containsExactly("1", "2");
+            assertThat(rounds(served, 1)).isEqualTo(11);
+            browser.press("Undo");
+            assertThat(rounds(served, 1)).isEqualTo(1);
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_request_acts_on_the_branch_that_was_shown_when_it_was_made() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.press("Branch");
+            browser.press("+ 10");
+            browser.press("1 OneThirdRule");
+
+            browser.pressAtOnce("2 copy of 1", "+ Round");
+            assertThat(browser.text("#step h2")).startsWith("Round 2 ");
+            browser.pressAtOnce("2 copy of 1", "Undo");
+            browser.pressAtOnce("2 copy of 1", "Branch");
+            assertThat(browser.text("nav [aria-current=true]")).isEqualTo("3 copy of 1");
+            browser.pressAtOnce("Close", "Delete this round");
+
+            assertThat(browser.text("#error")).contains("branch 3 is not open");
+            assertThat(List.of(rounds(served, 1), rounds(served, 2))).containsExactly(1, 11);
         }
     }
 }

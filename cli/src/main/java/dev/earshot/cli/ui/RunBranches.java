@@ -3,10 +3,13 @@ package dev.earshot.cli.ui;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.ui.worker.JsonBuilder;
 import dev.earshot.cli.ui.worker.ScheduleDraft;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** The open runs, each with its own history. */
 final class RunBranches {
@@ -53,7 +56,10 @@ final class RunBranches {
         }
     }
 
-    private final Map<Integer, Branch> open = new LinkedHashMap<>();
+    private final Map<Integer, Branch> open = new TreeMap<>();
+    /** The one that was closed last comes first. */
+    private final Deque<Branch> closed = new ArrayDeque<>();
+
     private int made;
 
     /** A new branch, unless this very run is open under this name. */
@@ -65,12 +71,16 @@ final class RunBranches {
     }
 
     Branch add(String name, ScheduleDraft draft) {
-        if (open.size() >= MOST) {
-            throw new InputException(MOST + " branches are open, which is the limit; close one");
-        }
+        requireRoom();
         Branch branch = new Branch(++made, name, draft);
         open.put(branch.id, branch);
         return branch;
+    }
+
+    private void requireRoom() {
+        if (open.size() >= MOST) {
+            throw new InputException(MOST + " branches are open, which is the limit; close one");
+        }
     }
 
     boolean has(int id) {
@@ -85,13 +95,35 @@ final class RunBranches {
         return branch;
     }
 
-    /** The id of the branch that was opened last; 0 if there is none. */
+    /** The id of the newest open branch; 0 if there is none. */
     int latest() {
         return open.keySet().stream().mapToInt(id -> id).max().orElse(0);
     }
 
+    /** Does nothing if the branch is not open. The last branches that were closed can be reopened. */
     void close(int id) {
-        open.remove(id);
+        Optional.ofNullable(open.remove(id)).ifPresent(closed::push);
+        if (closed.size() > MOST) {
+            closed.removeLast();
+        }
+    }
+
+    Optional<Branch> closed(int id) {
+        return closed.stream().filter(branch -> branch.id == id).findFirst();
+    }
+
+    /** The branch, open and with its history. */
+    Branch reopen(int id) {
+        closed(id).ifPresent(branch -> {
+            requireRoom();
+            closed.remove(branch);
+            open.put(id, branch);
+        });
+        return get(id);
+    }
+
+    List<JsonBuilder> closedJson() {
+        return closed.stream().map(Branch::json).toList();
     }
 
     List<JsonBuilder> json() {

@@ -39,6 +39,7 @@ final class WorkbenchSession implements AutoCloseable {
         REDO,
         FORK,
         CLOSE,
+        REOPEN,
         EXPLAIN,
         EXPORT,
         SEARCH,
@@ -143,9 +144,10 @@ final class WorkbenchSession implements AutoCloseable {
                 yield view(form.with("branch", branches.add("copy of " + from.id, from.draft()).id));
             }
             case CLOSE -> {
-                branches.close(branch(form).id);
+                branches.close(id(form, "branch"));
                 yield view(form);
             }
+            case REOPEN -> shown(branches.reopen(id(form, "branch")), form);
             case EXPLAIN ->
                 runner.call(Task.EXPLAIN, form, branch(form).draft()).text();
             case EXPORT -> runner.export(branch(form).draft(), form);
@@ -201,11 +203,16 @@ final class WorkbenchSession implements AutoCloseable {
     private String view(RequestForm form) {
         asked.map(Asked::described).ifPresent(search::rename);
         boolean isOpen = form.has("branch") && branches.has(id(form, "branch"));
+        if (form.has("branch") && branches.closed(id(form, "branch")).isPresent()) {
+            note = "branch " + id(form, "branch") + " is closed";
+        }
         if (!isOpen && branches.latest() > 0) {
             return shown(branches.get(branches.latest()), form);
         }
-        JsonBuilder json =
-                JsonBuilder.of("branches", branches.json()).and("note", note).and("loads", loads.get());
+        JsonBuilder json = JsonBuilder.of("branches", branches.json())
+                .and("closed", branches.closedJson())
+                .and("note", note)
+                .and("loads", loads.get());
         note = "";
         if (!isOpen) {
             return json.toString();

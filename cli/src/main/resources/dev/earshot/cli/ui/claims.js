@@ -61,7 +61,7 @@ export function searching(view) {
   return panel('search', `Find a run from ${stepName(view, view.at)} that…`,
     div({ class: 'line' },
       choice('Goal', chosen.label, view.goals.map(({ label }) => [label, label]), (goal) => set({ goal })),
-      running ? action('Cancel', cancel) : action('Find', () => search(chosen), { class: 'primary' })),
+      running ? action('Cancel', cancel) : action('Find', () => search(view, chosen), { class: 'primary' })),
     p({ role: 'status' }, said && [span({ class: 'muted' }, `${subject}: `), said, ' ',
       outcome.found && action('Open it', showFound, { class: 'link' })]));
 }

@@ -1,6 +1,6 @@
 // The frame of the page: branches, files, messages and keys.
 import { render } from './preact.js';
-import { addRounds, ask, edit, goTo, listen, move, onChange, open, save, set, showLibrary, state } from './store.js';
+import { addRounds, ask, edit, goTo, listen, look, move, onChange, open, save, set, showLibrary, state } from './store.js';
 import { action, choice, stepName, tags } from './parts.js';
 import { claims, searching, verdicts } from './claims.js';
 import { isBroad, picture } from './picture.js';
@@ -29,14 +29,19 @@ function toolbar() {
       formats.map(([format, text]) => action(text, () => save(format)))));
 }
 
+/** The first click moves the tabs, so the second of a double click would hit another branch or button. */
+const onClickCapture = (event) => { if (event.detail > 1) event.stopPropagation(); };
+
 function branches() {
   const branch = current();
+  const [closed] = state.closed;
   const others = state.branches.filter((each) => each !== branch && each.protocol === branch.protocol);
-  return nav({ 'aria-label': 'Branches' },
+  return (branch || closed) && nav({ 'aria-label': 'Branches', onClickCapture },
     state.branches.map((each) =>
-      action(title(each), () => ask('view', { branch: each.id }), { key: each.id, class: 'tab', 'aria-current': each === branch })),
-    action('Branch', () => ask('fork'), { title: 'Copy this run into a new branch. Key: b' }),
-    action('Close', () => ask('close'), { title: 'Close this branch, with its history' }),
+      action(title(each), () => look({ branch: each.id }), { key: each.id, class: 'tab', 'aria-current': each === branch })),
+    branch && action('Branch', () => ask('fork'), { title: 'Copy this run into a new branch. Key: b' }),
+    branch && action('Close', () => ask('close'), { title: `Close ${title(branch)}` }),
+    closed && action('Reopen', () => ask('reopen', { branch: closed.id }), { title: `Reopen ${title(closed)}, with its history` }),
     others.length > 0 && choice('Compare with', state.against,
       [[0, 'Compare with…'], ...others.map((each) => [each.id, `Compare with ${title(each)}`])],
       (against) => ask('view', { against }).then(() => set({ wide: state.against > 0 }))));
@@ -78,7 +83,7 @@ function page() {
   const error = state.lost ? 'the server does not answer; reload the page, or start earshot ui again and open its new address' : state.error;
   return div({ id: 'page', 'aria-busy': state.pending > 0 },
     toolbar(),
-    current() && branches(),
+    branches(),
     problem(),
     view?.sharing && p({ class: 'problem', id: 'sharing' }, strong('✗ This run cannot be trusted: '), view.sharing),
     view ? main({ class: `${state.wide ? 'wide' : isBroad(view) ? 'broad' : ''} ${view.n > 9 ? 'many' : ''}` },
@@ -130,6 +135,6 @@ onChange(() => {
 document.body.replaceChildren();
 document.addEventListener('keydown', pressed);
 addEventListener('resize', () => set({}));
-await ask('view', Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
+await look(Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
 if (!state.branch) showLibrary();
 listen();

@@ -2,7 +2,7 @@
 import { stepName } from './parts.js';
 
 export const state = {
-  branches: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
+  branches: [], closed: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
   wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: '', awaited: null, searched: '', // choices in the page
@@ -28,31 +28,37 @@ async function post(route, fields = {}) {
 
 let queue = Promise.resolve();
 
-/** Requests go one at a time, so that each applies to the result of the one before. */
+const place = () => ({ branch: state.branch, against: state.against, at: state.view?.at ?? 0, rounds: state.view?.rounds });
+
+/**
+ * Requests go one at a time, so that each applies to the result of the one before. The work is given a place in the
+ * branch that the user saw when asking, even if the page has turned to another branch since.
+ */
 function inTurn(work) {
+  const seen = place();
   set({ pending: state.pending + 1 });
-  queue = queue.then(work)
+  queue = queue.then(() => work(seen.branch === state.branch ? place() : seen))
     .catch((error) => { state.error = error.message; })
     .then(() => set({ pending: state.pending - 1, ready: true }));
   return queue;
 }
 
-const place = () => ({ branch: state.branch, against: state.against, at: state.view?.at ?? 0 });
-
-/** Asks for something that ends in a new view. The fields may be a function, to be called when it is their turn. */
-export function ask(route, fields = {}) {
-  return inTurn(async () => {
-    const answer = await post(route, { ...place(), ...(typeof fields === 'function' ? fields() : fields) });
-    Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
-    history.replaceState(null, '', `#branch=${state.branch}&at=${state.view?.at ?? 0}`);
-    explainSoon();
-  });
+async function show(route, fields) {
+  const answer = await post(route, fields);
+  Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
+  history.replaceState(null, '', `#branch=${state.branch}&at=${state.view?.at ?? 0}`);
+  explainSoon();
 }
 
+/** Asks for something that ends in a new view. */
+export const ask = (route, fields = {}) => inTurn((where) => show(route, { ...where, ...fields }));
 export const edit = (kind, fields = {}) => ask('edit', { edit: kind, ...fields });
-export const goTo = (at) => ask('view', { at: Math.max(0, at) });
-export const move = (steps) => ask('view', () => ({ at: Math.max(0, (state.view?.at ?? 0) + steps) }));
-export const addRounds = (count) => ask('edit', () => ({ edit: 'add', count, then: state.view.rounds + 1 }));
+export const addRounds = (count) => inTurn((where) => show('edit', { ...where, edit: 'add', count, then: where.rounds + 1 }));
+
+/** Looking changes no branch, so it follows the page to the branch that is shown by then. */
+export const look = (fields = {}) => inTurn(() => show('view', { ...place(), ...fields }));
+export const goTo = (at) => look({ at: Math.max(0, at) });
+export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.max(0, place().at + steps) }));
 
 export async function open(route, fields) {
   await ask(route, { against: 0, ...fields });
@@ -60,13 +66,13 @@ export async function open(route, fields) {
 }
 
 export const showLibrary = () => inTurn(async () => { state.library = await post('library'); });
-export const verify = () => inTurn(() => post('verify', place()));
+export const verify = () => inTurn((where) => post('verify', where));
 export const cancel = () => post('cancel').catch((error) => set({ error: error.message }));
 
-export const search = (goal) => inTurn(async () => {
-  const subject = `from ${stepName(state.view, state.view.at)} of branch ${state.branch}, ${goal.label}`;
-  state.searched = state.view.name;
-  state.awaited = (await post('search', { ...place(), ...goal, subject })).id;
+export const search = (view, goal) => inTurn(async (where) => {
+  const subject = `from ${stepName(view, where.at)} of branch ${where.branch}, ${goal.label}`;
+  state.searched = view.name;
+  state.awaited = (await post('search', { ...where, ...goal, subject })).id;
   openFound();
 });
 
@@ -79,8 +85,8 @@ function openFound() {
   showFound();
 }
 
-export const save = (format) => inTurn(async () => {
-  const { name, text } = await post('export', { ...place(), format });
+export const save = (format) => inTurn(async (where) => {
+  const { name, text } = await post('export', { ...where, format });
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob([text])), download: name });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
@@ -113,7 +119,7 @@ export async function listen() {
       set({ search: status.search, verification: status.verification, lost: false });
       if (status.loads !== loads) {
         loads = status.loads;
-        ask('view').then(() => set({ note: 'class files have changed; the run was executed again' }));
+        look().then(() => set({ note: 'class files have changed; the run was executed again' }));
       }
       openFound();
     } catch {

@@ -66,4 +66,31 @@ class RunBranchesTest {
         branches.close(7);
         assertThat(branches.add("a", draft(0)).id).isEqualTo(51);
     }
+
+    @Test
+    void a_closed_branch_comes_back_with_its_history_however_often_it_was_closed() {
+        Branch older = branches.add("a", draft(0));
+        older.edit(draft(1));
+        Branch newer = branches.add("b", draft(2));
+
+        branches.close(older.id);
+        branches.close(older.id);
+
+        assertThat(branches.has(newer.id)).isTrue();
+        assertThat(branches.closedJson()).hasSize(1);
+        branches.reopen(older.id).move(-1);
+        assertThat(branches.get(older.id).draft()).isEqualTo(draft(0));
+        assertThat(branches.closedJson()).isEmpty();
+    }
+
+    @Test
+    void the_last_50_closed_branches_can_be_reopened_while_there_is_room() {
+        IntStream.range(0, 51).forEach(i -> branches.close(branches.add("a", draft(i)).id));
+        IntStream.range(0, 49).forEach(i -> branches.add("a", draft(i)));
+
+        assertThatThrownBy(() -> branches.reopen(1)).hasMessage("branch 1 is not open; choose another one");
+        assertThat(branches.reopen(2).draft()).isEqualTo(draft(1));
+        assertThatThrownBy(() -> branches.reopen(3)).hasMessage("50 branches are open, which is the limit; close one");
+        assertThat(branches.closed(3)).isPresent();
+    }
 }
