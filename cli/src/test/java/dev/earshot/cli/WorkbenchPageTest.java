@@ -157,6 +157,8 @@ class WorkbenchPageTest {
             browser.keys("g");
             browser.type("n", "many");
             assertThat(browser.text("#error")).contains("n is 'many'; give a whole number from 1 to 64");
+            assertThat(browser.find("[aria-label=n]").getDomProperty("value")).isEqualTo("many");
+            browser.keys(Keys.ESCAPE);
             assertThat(browser.find("[aria-label=n]").getDomProperty("value")).isEqualTo("3");
 
             browser.type("Input of p2", "v1");
@@ -319,6 +321,53 @@ class WorkbenchPageTest {
 
             assertThat(browser.text("#error")).contains("branch 3 is not open");
             assertThat(List.of(rounds(served, 1), rounds(served, 2))).containsExactly(1, 11);
+        }
+    }
+
+    /** Types a text that is no value, and leaves the field only by the first click. */
+    private static void assertNothingIsSaved(String label, String why) {
+        String input = "input[aria-label='" + label + "']";
+        browser.find(input).sendKeys(Keys.chord(Keys.CONTROL, "a"), "4x");
+        for (String button : List.of("ITF", "SVG", "JUnit", "HTML", "Find")) {
+            browser.press(button);
+            assertThat(browser.text("#error"))
+                    .contains(why, button.equals("Find") ? "nothing was searched" : "nothing was saved");
+            assertThat(browser.text(".toasts")).doesNotContain("saved as");
+        }
+        assertThat(browser.find(input + "[aria-invalid=true]").getDomProperty("value"))
+                .isEqualTo("4x");
+    }
+
+    @Test
+    void nothing_is_saved_or_searched_while_a_field_holds_no_value() throws Exception {
+        try (ServedWorkbench served = shown("AlteredAte", "--n", "5", "--no-verify")) {
+            String parameter = served.post("view", "branch=1&at=0")
+                    .at("/view/parameters/0/name")
+                    .asText();
+            assertNothingIsSaved("What arrives instead", "cannot be '4x'");
+            browser.press("Dismiss");
+            browser.click("[aria-label=Start]");
+            assertNothingIsSaved("n", "n is '4x'");
+            browser.press("Dismiss");
+            assertNothingIsSaved("Parameter " + parameter, parameter + " is '4x'");
+            browser.press("Dismiss");
+            browser.press("Edit this state");
+            assertNothingIsSaved("x of p1", "x of p1 cannot be '4x'");
+            browser.press("Dismiss");
+            browser.press("Undo");
+
+            assertNothingIsSaved("Input of p0", "the input of p0 cannot be '4x'");
+            browser.type("Input of p1", "77");
+            browser.press("Branch");
+            browser.press("ITF");
+            assertThat(browser.text("#error")).contains("in branch 1, the input of p0", "nothing was saved");
+
+            browser.press("1 AlteredAte");
+            browser.type("Input of p0", "44");
+            assertThat(browser.saved("ITF", "AlteredAte.itf.json"))
+                    .content()
+                    .contains("\"inputs\": [{\"#bigint\":\"44\"},{\"#bigint\":\"77\"}");
+            assertThat(browser.text(".toasts")).doesNotContain("✗");
         }
     }
 }

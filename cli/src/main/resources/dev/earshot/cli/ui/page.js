@@ -1,6 +1,6 @@
 // The frame of the page: branches, files, messages and keys.
 import { render } from './preact.js';
-import { addRounds, ask, edit, goTo, listen, look, move, onChange, open, save, set, showLibrary, state } from './store.js';
+import { addRounds, ask, dismiss, edit, goTo, listen, look, move, onChange, open, save, set, showLibrary, state } from './store.js';
 import { action, choice, stepName, tags } from './parts.js';
 import { claims, searching, verdicts } from './claims.js';
 import { isBroad, picture } from './picture.js';
@@ -78,9 +78,17 @@ function library({ runs, folder, protocols }) {
     p(action('Cancel', () => document.querySelector('dialog').close())));
 }
 
+function errors() {
+  const refusals = [...state.refused.values()].map(({ branch, why }) => (branch === state.branch ? why : `in branch ${branch}, ${why}`));
+  const lines = state.lost
+    ? ['the server does not answer; reload the page, or start earshot ui again and open its new address']
+    : [...refusals, state.error].filter(Boolean);
+  return lines.length > 0 && p({ id: 'error', class: 'problem' }, lines.map((line) => `✗ ${line} `).join('\n'),
+    !state.lost && action('Dismiss', dismiss));
+}
+
 function page() {
   const { view } = state;
-  const error = state.lost ? 'the server does not answer; reload the page, or start earshot ui again and open its new address' : state.error;
   return div({ id: 'page', 'aria-busy': state.pending > 0 },
     toolbar(),
     branches(),
@@ -92,8 +100,7 @@ function page() {
       !state.wide && aside({ 'aria-label': 'Claims' }, verdicts(), claims(view)))
       : main({ class: 'empty' }, state.ready && p('Choose an algorithm or a kept run. ', action('Open…', showLibrary))),
     div({ class: 'toasts' },
-      div({ role: 'alert' }, error && !state.library && p({ id: 'error', class: 'problem' }, `✗ ${error} `,
-        !state.lost && action('Dismiss', () => set({ error: '' })))),
+      div({ role: 'alert' }, !state.library && errors()),
       div({ role: 'status' }, state.note && p({ id: 'note' }, `${state.note} `, action('Dismiss', () => set({ note: '' }))))),
     state.library && library(state.library));
 }

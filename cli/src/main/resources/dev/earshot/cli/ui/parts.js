@@ -9,7 +9,7 @@ export const tags = new Proxy({}, {
   },
 });
 
-const { button, h2, input, option, section, select } = tags;
+const { button, h2, option, section, select } = tags;
 
 export const range = (count, from = 0) => Array.from({ length: count }, (_, i) => from + i);
 export const pid = (index) => `p${index}`;
@@ -23,25 +23,6 @@ export const panel = (id, title, ...content) =>
 /** A button that is off keeps the focus, so that the keyboard does not lose its place. */
 export const action = (label, onClick, { off = false, ...more } = {}) =>
   button({ type: 'button', 'aria-disabled': off, onClick: () => off || onClick(), ...more }, label);
-
-/** A text that is sent on Enter or when it loses the focus; afterwards it shows what the server has. Escape leaves it. */
-export function field(label, value, commit, more = {}) {
-  const ref = (element) => {
-    if (element && element.dataset.shown !== String(value)) element.value = element.dataset.shown = value;
-  };
-  const onChange = async ({ target }) => {
-    const typed = target.value;
-    await commit(typed);
-    if (target.value === typed) target.value = target.dataset.shown;
-  };
-  const onKeyDown = ({ key, target }) => {
-    if (key !== 'Escape') return;
-    target.value = target.dataset.shown;
-    target.blur();
-  };
-  const size = Math.min(36, Math.max(3, String(value).length + 1));
-  return input({ 'aria-label': label, spellcheck: false, autocomplete: 'off', size, ref, onChange, onKeyDown, ...more });
-}
 
 /** @param options pairs of value and text */
 export const choice = (label, value, options, choose) =>

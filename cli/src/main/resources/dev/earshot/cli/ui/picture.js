@@ -1,6 +1,7 @@
 // The diagram, which the server draws, with the controls that move through it.
-import { addRounds, edit, goTo, look, move, set, state } from './store.js';
-import { action, field, stepName, tags } from './parts.js';
+import { addRounds, edit, goTo, move, set, state } from './store.js';
+import { field } from './field.js';
+import { action, stepName, tags } from './parts.js';
 
 const { caption, div, h3, input, p, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -68,7 +69,7 @@ function reveal(step) {
 }
 
 function stepper(view) {
-  const jump = (text) => look({ at: /^\d+$/.test(text.trim()) ? Math.max(0, Math.min(text - view.offset, view.rounds)) : text });
+  const jump = (text) => ({ at: /^\d+$/.test(text.trim()) ? Math.max(0, Math.min(text - view.offset, view.rounds)) : text });
   return div({ class: 'bar', role: 'group', 'aria-label': 'Steps' },
     action('⇤', () => goTo(0), { off: view.at === 0, 'aria-label': 'Start', title: 'Key: g' }),
     action('←', () => move(-1), { off: view.at === 0, 'aria-label': 'Previous round', title: 'Key: k or ←' }),

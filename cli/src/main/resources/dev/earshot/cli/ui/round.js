@@ -1,6 +1,7 @@
 // The editor of one round: its heard-of matrix, presets, lies and coordinators.
 import { edit, set, state } from './store.js';
-import { action, choice, field, panel, pid, processes, range, tags } from './parts.js';
+import { field } from './field.js';
+import { action, choice, panel, pid, processes, range, tags } from './parts.js';
 
 const { button, caption, div, input, label, p, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -54,7 +55,7 @@ function lie(view) {
   return view.altering && div({ class: 'bar' },
     'Lie from', choice('Sender of the lie', from, processes(view.n), (q) => set({ pair: to * view.n + Number(q) })),
     'to', choice('Receiver of the lie', to, processes(view.n), (r) => set({ pair: Number(r) * view.n + from })),
-    'says', field('What arrives instead', pair.lie ?? '', (value) => edit('lie', { from, to, value }),
+    'says', field('What arrives instead', pair.lie ?? '', (value) => ({ edit: 'lie', at: view.at, from, to, value }),
       { key: `${view.at} ${place}`, class: 'lie', placeholder: pair.sent ?? 'nothing is sent' }));
 }
 

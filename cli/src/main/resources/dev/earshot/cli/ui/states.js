@@ -1,6 +1,7 @@
 // The start of a run, with what can be set there, and the state after a step.
 import { edit } from './store.js';
-import { action, field, isOutside, panel, pid, range, tags } from './parts.js';
+import { field } from './field.js';
+import { action, isOutside, panel, pid, range, tags } from './parts.js';
 
 const { details, div, input, label, p, span, strong, summary, table, tbody, td, th, thead, tr } = tags;
 
@@ -16,7 +17,7 @@ function byProcess(n, rows) {
 
 const editable = (view, values, which, more) => view.fields.map((name, index) => [name, (process) =>
   field(`${which}${name} of ${pid(process)}`, values[process][index],
-    (value) => edit('field', { process, field: index, value, ...more }))]);
+    (value) => ({ edit: 'field', process, field: index, value, ...more }))]);
 
 /** If all invariants hold of a state that cannot occur, one is missing. */
 function invariants(view) {
@@ -47,11 +48,11 @@ function start(view) {
 export function setup(view) {
   return panel('step', view.start ? 'Start · any state' : 'Start',
     div({ class: 'bar' },
-      label('n = ', field('n', view.n, (n) => edit('size', { n }), { inputmode: 'numeric', readonly: Boolean(view.start) })),
+      label('n = ', field('n', view.n, (n) => ({ edit: 'size', n }), { inputmode: 'numeric', readonly: Boolean(view.start) })),
       view.parameters.map(({ name, value, meaning }) => label({ title: meaning }, `${name} = `,
-        field(`Parameter ${name}`, value, (text) => edit('parameter', { name, value: text }))))),
+        field(`Parameter ${name}`, value, (text) => ({ edit: 'parameter', name, value: text }))))),
     view.start ? start(view) : byProcess(view.n, [['input', (process) =>
-      field(`Input of ${pid(process)}`, view.inputs[process], (value) => edit('input', { process, value }))]]));
+      field(`Input of ${pid(process)}`, view.inputs[process], (value) => ({ edit: 'input', process, value }))]]));
 }
 
 function coins(tosses, process) {

@@ -5,6 +5,7 @@ export const state = {
   branches: [], closed: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
+  refused: new Map(), // by the key of a field: the text that was typed, its branch, and why it is no value
   wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: '', awaited: null, searched: '', // choices in the page
 };
 
@@ -60,6 +61,29 @@ export const look = (fields = {}) => inTurn(() => show('view', { ...place(), ...
 export const goTo = (at) => look({ at: Math.max(0, at) });
 export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.max(0, place().at + steps) }));
 
+/** Sends the text of the field with this key. */
+export const enter = (key, text, fields) => inTurn(async (where) => {
+  await show(fields.edit ? 'edit' : 'view', { ...where, ...fields }).then(
+    () => state.refused.delete(key),
+    (error) => state.refused.set(key, { text, branch: fields.branch, why: error.message }));
+});
+
+export function discard(key) {
+  if (state.refused.delete(key)) set({ error: '' });
+}
+
+export const dismiss = () => set({ error: '', refused: new Map() });
+
+/** For work on the run as the user has entered it. That is not the server's run while a text is refused, or an edit has just failed. */
+function onEnteredRun(done, work) {
+  set({ error: '', note: '' });
+  return inTurn((where) => {
+    const obstacle = state.error || (state.refused.size > 0 && 'correct or dismiss the value first');
+    if (obstacle) throw new Error(`nothing was ${done}: ${obstacle}`);
+    return work(where);
+  });
+}
+
 export async function open(route, fields) {
   await ask(route, { against: 0, ...fields });
   if (!state.error) set({ library: null });
@@ -69,7 +93,7 @@ export const showLibrary = () => inTurn(async () => { state.library = await post
 export const verify = () => inTurn((where) => post('verify', where));
 export const cancel = () => post('cancel').catch((error) => set({ error: error.message }));
 
-export const search = (view, goal) => inTurn(async (where) => {
+export const search = (view, goal) => onEnteredRun('searched', async (where) => {
   const subject = `from ${stepName(view, where.at)} of branch ${where.branch}, ${goal.label}`;
   state.searched = view.name;
   state.awaited = (await post('search', { ...where, ...goal, subject })).id;
@@ -85,12 +109,12 @@ function openFound() {
   showFound();
 }
 
-export const save = (format) => inTurn(async (where) => {
+export const save = (format) => onEnteredRun('saved', async (where) => {
   const { name, text } = await post('export', { ...where, format });
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob([text])), download: name });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-  Object.assign(state, { note: `saved as ${name}`, error: '' });
+  state.note = `saved as ${name}`;
 });
 
 let explaining;

@@ -73,7 +73,7 @@ final class DraftEditor {
             case INPUT ->
                 draft.withSetup(draft.parameters(), with(draft.inputs(), process("process"), form.text("value")));
             case SIZE -> resize(form.number("n", 1, ScheduleDraft.PROCESSES));
-            case PARAMETER -> parameter(form.text("name"), form.number("value", -Limits.PARAMETER, Limits.PARAMETER));
+            case PARAMETER -> parameter(form.text("name"), form.text("value"));
             case COORDINATOR -> coordinator(form.number("number", 0, 100 * ScheduleDraft.ROUNDS), process("process"));
             case COIN -> coins(draft.offset() + step(0) - 1, process("process"), form.text("value"));
             case DETACH -> detach(loaded.after(step(0)));
@@ -212,9 +212,9 @@ final class DraftEditor {
                 lies);
     }
 
-    private ScheduleDraft parameter(String name, int value) {
+    private ScheduleDraft parameter(String name, String text) {
         Map<String, Integer> values = new HashMap<>(draft.parameters());
-        values.put(name, value);
+        values.put(name, RequestForm.EMPTY.with(name, text).number(name, -Limits.PARAMETER, Limits.PARAMETER));
         return draft.withSetup(values, draft.inputs());
     }
 
