@@ -370,4 +370,38 @@ class WorkbenchPageTest {
             assertThat(browser.text(".toasts")).doesNotContain("✗");
         }
     }
+
+    @Test
+    void the_page_says_what_a_change_of_the_code_did_and_keeps_the_selection() throws IOException {
+        try (ServedWorkbench served = shown(uniformVote(), "--no-verify")) {
+            browser.press("Branch");
+            browser.press("+ 10");
+            browser.choose("Compare with", "Compare with 1 UniformVote");
+            browser.type("Round", "7");
+
+            uniformVote("int x;", "int x");
+            await("note", "the sources do not compile, so nothing was executed");
+            assertThat(browser.text("#fault")).contains("UniformVote.java:17", "';' expected");
+            uniformVote(
+                    "Integer input) {",
+                    "Boolean input) {",
+                    "<Integer, Integer>",
+                    "<Boolean, Integer>",
+                    "= input",
+                    "= 0");
+            await("note", "the run cannot be loaded, so nothing was executed");
+            browser.open(browser.script("return location.href").toString());
+            await("fault", "This run cannot be loaded");
+            uniformVote("out.broadcast(x);", "out.broadcast(x + 0 / (phase() - 8));");
+            browser.find("//*[@id='note'][contains(., 'the run was executed again, and fails at round 9')]");
+            uniformVote();
+            browser.find(
+                    "//*[@id='note'][normalize-space()='the code has changed; the run was executed again Dismiss']");
+
+            assertThat(browser.text("#step h2")).isEqualTo("Round 7 · Vote");
+            assertThat(browser.text("nav [aria-current=true]")).isEqualTo("2 copy of 1");
+            assertThat(browser.text("#comparison")).contains("rounds 11 1");
+            assertThat(rounds(served, 2)).isEqualTo(11);
+        }
+    }
 }

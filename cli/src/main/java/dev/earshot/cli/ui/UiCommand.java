@@ -10,6 +10,7 @@ import dev.earshot.cli.options.CodeWatch;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.cli.ui.worker.RequestForm;
 import java.io.IOException;
@@ -150,12 +151,22 @@ public final class UiCommand implements Command {
 
     private static void watch(Console console, CodeLocation code, CodeWatch first, WorkbenchSession session) {
         try {
-            for (CodeWatch loaded = first; !loaded.isEmpty(); session.reload()) {
+            for (CodeWatch loaded = first; !loaded.isEmpty(); session.reload(compiles(loaded))) {
                 loaded.awaitChange();
                 loaded = CodeWatch.settled(console, code);
             }
         } catch (InterruptedException e) {
             // the command has ended
+        }
+    }
+
+    private static boolean compiles(CodeWatch code) {
+        try {
+            code.requireCompiled();
+            return true;
+        } catch (CompilationException e) {
+            // the page gets the errors from the worker
+            return false;
         }
     }
 }

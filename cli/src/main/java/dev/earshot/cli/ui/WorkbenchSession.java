@@ -76,6 +76,7 @@ final class WorkbenchSession implements AutoCloseable {
     /** What the next view tells the user once. */
     private String note = "";
 
+    private boolean compiles = true;
     private Optional<Asked> asked = Optional.empty();
 
     /** @param verifying whether algorithms are verified without being asked */
@@ -212,7 +213,8 @@ final class WorkbenchSession implements AutoCloseable {
         JsonBuilder json = JsonBuilder.of("branches", branches.json())
                 .and("closed", branches.closedJson())
                 .and("note", note)
-                .and("loads", loads.get());
+                .and("loads", loads.get())
+                .and("compiles", compiles);
         note = "";
         if (!isOpen) {
             return json.toString();
@@ -239,8 +241,13 @@ final class WorkbenchSession implements AutoCloseable {
                 Task.VERIFY, RequestForm.EMPTY.with("protocol", protocol).with("infer", inferring), List.of());
     }
 
-    /** Class files have changed: nothing that was computed from the old ones is shown again. */
-    synchronized void reload() {
+    /**
+     * The code has changed: nothing that was computed from the old classes is shown again.
+     *
+     * @param isCompiled false if the sources have errors
+     */
+    synchronized void reload(boolean isCompiled) {
+        compiles = isCompiled;
         search.forget();
         verification.outdate();
         if (!verification.subject().isEmpty()) {

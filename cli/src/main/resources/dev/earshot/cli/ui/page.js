@@ -98,7 +98,9 @@ function page() {
       div({ class: 'run' }, picture(view)),
       aside({ 'aria-label': 'This step' }, view.at === 0 ? setup(view) : round(view), searching(view), states(view)),
       !state.wide && aside({ 'aria-label': 'Claims' }, verdicts(), claims(view)))
-      : main({ class: 'empty' }, state.ready && p('Choose an algorithm or a kept run. ', action('Open…', showLibrary))),
+      : main({ class: 'empty' }, state.ready && (state.branch
+        ? p('The run and your place in it are kept. They come back when the code is repaired.')
+        : p('Choose an algorithm or a kept run. ', action('Open…', showLibrary)))),
     div({ class: 'toasts' },
       div({ role: 'alert' }, !state.library && errors()),
       div({ role: 'status' }, state.note && p({ id: 'note' }, `${state.note} `, action('Dismiss', () => set({ note: '' }))))),

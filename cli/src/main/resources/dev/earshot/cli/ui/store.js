@@ -2,7 +2,8 @@
 import { stepName } from './parts.js';
 
 export const state = {
-  branches: [], closed: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
+  branches: [], closed: [], branch: 0, against: 0, view: null, fault: null, loads: 0, compiles: true, // the server's last answer
+  at: 0, // the selected step, which outlasts code that gives no view
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
   refused: new Map(), // by the key of a field: the text that was typed, its branch, and why it is no value
@@ -29,7 +30,7 @@ async function post(route, fields = {}) {
 
 let queue = Promise.resolve();
 
-const place = () => ({ branch: state.branch, against: state.against, at: state.view?.at ?? 0, rounds: state.view?.rounds });
+const place = () => ({ branch: state.branch, against: state.against, at: state.at, rounds: state.view?.rounds });
 
 /**
  * Requests go one at a time, so that each applies to the result of the one before. The work is given a place in the
@@ -47,7 +48,8 @@ function inTurn(work) {
 async function show(route, fields) {
   const answer = await post(route, fields);
   Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
-  history.replaceState(null, '', `#branch=${state.branch}&at=${state.view?.at ?? 0}`);
+  state.at = state.view?.at ?? Number(fields.at);
+  history.replaceState(null, '', `#branch=${state.branch}&at=${state.at}${state.against ? `&against=${state.against}` : ''}`);
   explainSoon();
 }
 
@@ -59,7 +61,7 @@ export const addRounds = (count) => inTurn((where) => show('edit', { ...where, e
 /** Looking changes no branch, so it follows the page to the branch that is shown by then. */
 export const look = (fields = {}) => inTurn(() => show('view', { ...place(), ...fields }));
 export const goTo = (at) => look({ at: Math.max(0, at) });
-export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.max(0, place().at + steps) }));
+export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.max(0, state.at + steps) }));
 
 /** Sends the text of the field with this key. */
 export const enter = (key, text, fields) => inTurn(async (where) => {
@@ -132,6 +134,14 @@ function explainSoon() {
   }, 200);
 }
 
+function afterChange() {
+  const { view, fault } = state;
+  if (!state.compiles) return 'the sources do not compile, so nothing was executed';
+  if (!view) return `the code has changed${fault ? '; the run cannot be loaded, so nothing was executed' : ''}`;
+  const stop = view.thrown ?? fault;
+  return `the code has changed; the run was executed again${stop ? `, and fails at ${stepName(view, stop.step)}` : ''}`;
+}
+
 /** Follows searches, verdicts and changes of class files, until the server is gone. */
 export async function listen() {
   let seen;
@@ -143,7 +153,10 @@ export async function listen() {
       set({ search: status.search, verification: status.verification, lost: false });
       if (status.loads !== loads) {
         loads = status.loads;
-        look().then(() => set({ note: 'class files have changed; the run was executed again' }));
+        inTurn(async () => {
+          await show('view', place());
+          state.note = afterChange();
+        });
       }
       openFound();
     } catch {
