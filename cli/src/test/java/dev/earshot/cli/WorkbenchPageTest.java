@@ -404,4 +404,26 @@ class WorkbenchPageTest {
             assertThat(rounds(served, 2)).isEqualTo(11);
         }
     }
+
+    @Test
+    void a_process_that_is_cut_off_to_the_end_stays_so_in_added_rounds() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.click(".presets [type=checkbox]");
+            browser.choose("Process to cut off", "p2");
+            browser.press("Cut off");
+            browser.press("Branch");
+            browser.press("+ Round");
+
+            assertThat(browser.text("#step h2")).startsWith("Round 2 ");
+            assertThat(browser.find(".matrix [data-place='2']").getDomAttribute("aria-label"))
+                    .isEqualTo("p2 → p0: 2, lost");
+            assertThat(browser.text("#onward")).isEqualTo("In the rounds that you add, p2 is cut off.");
+
+            browser.keys("a", "n");
+            assertThat(served.post("view", "branch=2&at=3")
+                            .at("/view/round/pairs")
+                            .findValuesAsText("fate"))
+                    .containsOnly("delivered");
+        }
+    }
 }

@@ -1,6 +1,6 @@
 // The frame of the page: branches, files, messages and keys.
 import { render } from './preact.js';
-import { addRounds, ask, dismiss, edit, goTo, listen, look, move, onChange, open, save, set, showLibrary, state } from './store.js';
+import { addRounds, ask, dismiss, goTo, listen, look, move, onChange, open, preset, save, set, showLibrary, state } from './store.js';
 import { action, choice, stepName, tags } from './parts.js';
 import { claims, searching, verdicts } from './claims.js';
 import { isBroad, picture } from './picture.js';
@@ -115,7 +115,7 @@ const KEYS = {
   g: () => goTo(0),
   G: () => goTo(state.view.rounds),
   n: () => addRounds(1),
-  a: () => state.view.at > 0 && edit('all'),
+  a: () => state.view.at > 0 && preset('all'),
   m: () => document.querySelector('.matrix [tabindex="0"]')?.focus(),
   b: () => ask('fork'),
   w: () => set({ wide: !state.wide }),

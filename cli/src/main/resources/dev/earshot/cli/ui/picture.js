@@ -81,7 +81,7 @@ function stepper(view) {
       onChange: ({ target }) => goTo(Number(target.value)),
     }),
     div({ class: 'group' },
-      action('+ Round', () => addRounds(1), { title: 'Add a round in which all hear all. Key: n' }),
+      action('+ Round', () => addRounds(1), { title: 'Add a round. Key: n' }),
       view.phase > 1 && action('+ Phase', () => addRounds(view.phase)),
       action('+ 10', () => addRounds(10), { 'aria-label': 'Add 10 rounds' }),
       action('Wide', () => set({ wide: !state.wide }), { 'aria-pressed': state.wide, title: 'Hide the claims. Key: w' })));
@@ -106,6 +106,7 @@ export function picture(view) {
     stepper(view),
     view.marked.length > 0 && div({ class: 'bar', id: 'marked' },
       view.marked.map(({ first, text }) => action(text, () => goTo(first), { class: 'link' }))),
+    view.onward.length > 0 && p({ id: 'onward', class: 'muted' }, `In the rounds that you add, ${view.onward.join(', and ')}.`),
     view.dropped && p({ id: 'dropped', class: 'open' }, `The loop of this lasso is dropped: ${view.dropped}`),
     div({ class: 'sheet', key: 'sheet', tabindex: 0, role: 'group', 'aria-label': 'Space-time diagram' },
       first > 0 && action('↑ Earlier rounds', () => goTo(first), { class: 'more' }),

@@ -1,5 +1,5 @@
 // The editor of one round: its heard-of matrix, presets, lies and coordinators.
-import { edit, set, state } from './store.js';
+import { edit, preset, set, state } from './store.js';
 import { field } from './field.js';
 import { action, choice, panel, pid, processes, range, tags } from './parts.js';
 
@@ -60,22 +60,21 @@ function lie(view) {
 }
 
 function presets(view) {
-  const onward = state.onward ? { onward: true } : {};
   const process = Math.min(state.process, view.n - 1);
   const second = Math.min(state.second ?? Math.ceil(view.n / 2), view.n - 1);
   const predicate = view.predicates.includes(state.predicate) ? state.predicate : view.predicates[0];
   const side = (first, last) => (first === last ? pid(first) : `${pid(first)}–${pid(last)}`);
   return div({ class: 'presets' },
-    action('All hear all', () => edit('all', onward), { title: 'Key: a' }),
+    action('All hear all', () => preset('all'), { title: 'Key: a' }),
     label(input({ type: 'checkbox', checked: state.onward, onChange: ({ target }) => set({ onward: target.checked }) }),
       ' presets go on to the end'),
-    action('Cut off', () => edit('cut', { process, ...onward })),
+    action('Cut off', () => preset('cut', { process })),
     choice('Process to cut off', process, processes(view.n), (value) => set({ process: Number(value) })),
     view.n > 1 && [
-      action('Split', () => edit('split', { process: second, ...onward })),
+      action('Split', () => preset('split', { process: second })),
       choice('Sides of the split', second, range(view.n - 1, 1).map((i) => [i, `${side(0, i - 1)} | ${side(i, view.n - 1)}`]),
         (value) => set({ second: Number(value) }))],
-    action('Random', () => edit('random', { predicate, seed: Math.floor(Math.random() * 2 ** 31), ...onward })),
+    action('Random', () => preset('random', { predicate, seed: Math.floor(Math.random() * 2 ** 31) })),
     choice('Predicate', predicate, view.predicates.map((name) => [name, name]), (value) => set({ predicate: value })));
 }
 

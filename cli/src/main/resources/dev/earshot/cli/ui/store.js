@@ -56,6 +56,7 @@ async function show(route, fields) {
 /** Asks for something that ends in a new view. */
 export const ask = (route, fields = {}) => inTurn((where) => show(route, { ...where, ...fields }));
 export const edit = (kind, fields = {}) => ask('edit', { edit: kind, ...fields });
+export const preset = (kind, fields = {}) => edit(kind, { ...fields, onward: state.onward || undefined });
 export const addRounds = (count) => inTurn((where) => show('edit', { ...where, edit: 'add', count, then: where.rounds + 1 }));
 
 /** Looking changes no branch, so it follows the page to the branch that is shown by then. */

@@ -4,6 +4,8 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.ValueText;
+import dev.earshot.cli.ui.worker.OnwardPresets.Kind;
+import dev.earshot.cli.ui.worker.OnwardPresets.Preset;
 import dev.earshot.cli.ui.worker.ScheduleDraft.Coin;
 import dev.earshot.cli.ui.worker.ScheduleDraft.Round;
 import dev.earshot.cli.ui.worker.ScheduleDraft.Start;
@@ -63,13 +65,13 @@ final class DraftEditor {
         return switch (form.choice("edit", Edit.class)) {
             case HEAR -> hear(place());
             case LIE -> lie(place(), form.text("value"));
-            case ALL -> replaced(Collections.nCopies(count(), Round.of(n, (p, q) -> true)));
-            case CUT -> cut(process("process"));
-            case SPLIT -> split(form.number("process", 1, n - 1));
-            case RANDOM -> replaced(RandomRounds.draw(loaded.after(step(1) - 1), count(), form));
+            case ALL -> preset(Kind.ALL, 0, "");
+            case CUT -> preset(Kind.CUT, process("process"), "");
+            case SPLIT -> preset(Kind.SPLIT, form.number("process", 1, n - 1), "");
+            case RANDOM -> preset(Kind.RANDOM, form.number("seed", 0, Integer.MAX_VALUE), form.text("predicate"));
             case ADD -> add(form.number("count", 1, ScheduleDraft.ROUNDS));
             case DELETE -> delete(step(1) - 1);
-            case END -> observed.first(step(0));
+            case END -> end(step(0));
             case INPUT ->
                 draft.withSetup(draft.parameters(), with(draft.inputs(), process("process"), form.text("value")));
             case SIZE -> resize(form.number("n", 1, ScheduleDraft.PROCESSES));
@@ -94,9 +96,19 @@ final class DraftEditor {
         return process("to") * n + process("from");
     }
 
-    /** How many rounds a preset changes. */
-    private int count() {
-        return form.has("onward") ? draft.rounds().size() - step(1) + 1 : 1;
+    /** Changes the selected round, or with the field {@code onward} all rounds from there, also those added later. */
+    private ScheduleDraft preset(Kind kind, int number, String predicate) {
+        Preset preset = new Preset(kind, step(1) - 1, number, predicate);
+        int count = form.has("onward") ? draft.rounds().size() - preset.from() : 1;
+        ScheduleDraft changed = switch (kind) {
+            case ALL -> replaced(Collections.nCopies(count, Round.of(n, preset::lets)));
+            case CUT -> changed(count, round -> round.within(n, preset::lets));
+            case SPLIT ->
+                changed(count, round -> new Round(Round.of(n, preset::lets).matrix(), round.lies()));
+            case RANDOM ->
+                replaced(RandomRounds.draw(loaded.after(preset.from()), count, predicate, number, round -> round));
+        };
+        return form.has("onward") ? changed.withOnward(draft.onward().and(preset)) : changed;
     }
 
     private ScheduleDraft replaced(List<Round> others) {
@@ -137,25 +149,22 @@ final class DraftEditor {
         });
     }
 
-    private ScheduleDraft split(int second) {
-        String matrix = Round.of(n, (p, q) -> (p < second) == (q < second)).matrix();
-        return changed(count(), round -> new Round(matrix, round.lies()));
-    }
-
-    /** Only what it sends to itself stays as it is. */
-    private ScheduleDraft cut(int off) {
-        return changed(
-                count(),
-                round -> new Round(
-                        Round.of(n, (p, q) -> (p == off) == (q == off) && round.hears(p * n + q))
-                                .matrix(),
-                        round.lies()));
-    }
-
     private ScheduleDraft add(int count) {
+        int end = draft.rounds().size();
+        ScheduleDraft.requireWithinLimits(n, end + count);
+        UnaryOperator<Round> limited =
+                round -> round.within(n, (p, q) -> draft.onward().let(end, p, q));
         List<Round> rounds = new ArrayList<>(draft.rounds());
-        rounds.addAll(Collections.nCopies(count, Round.of(n, (p, q) -> true)));
+        rounds.addAll(draft.onward()
+                .random(end)
+                .map(it ->
+                        RandomRounds.draw(loaded.after(end), count, it.predicate(), (long) it.number() + end, limited))
+                .orElseGet(() -> Collections.nCopies(count, limited.apply(Round.of(n, (p, q) -> true)))));
         return draft.withRounds(rounds);
+    }
+
+    private ScheduleDraft end(int count) {
+        return observed.first(count).withOnward(draft.onward().within(count));
     }
 
     /** The coins of later rounds move with them. */
@@ -167,10 +176,14 @@ final class DraftEditor {
                 .filter(coin -> coin.round() != deleted)
                 .map(coin -> coin.round() < deleted ? coin : new Coin(coin.round() - 1, coin.process(), coin.outcome()))
                 .toList();
-        return draft.withRounds(rounds).withChoices(draft.coordinators(), tosses);
+        return draft.withRounds(rounds)
+                .withChoices(draft.coordinators(), tosses)
+                .withOnward(draft.onward()
+                        .moved(from -> from > index ? from - 1 : from)
+                        .within(rounds.size()));
     }
 
-    /** New processes hear all and are heard by all. The parameters stay if the new group allows them. */
+    /** New processes hear and are heard as far as the presets let them. The parameters stay if the new group allows them. */
     private ScheduleDraft resize(int size) {
         if (draft.start() != null) {
             throw new InputException("n is fixed in a run that begins in an edited state; open a new run");
@@ -190,16 +203,22 @@ final class DraftEditor {
         }
         ScheduleDraft.requireWithinLimits(size, draft.rounds().size());
         return new ScheduleDraft(
-                draft.protocol(),
-                protocol.parameters(),
-                inputs.stream().map(ValueText::of).toList(),
-                draft.coordinators().stream().map(p -> p % size).toList(),
-                draft.coins().stream().filter(coin -> coin.process() < size).toList(),
-                draft.rounds().stream().map(round -> resized(round, size)).toList(),
-                null);
+                        draft.protocol(),
+                        protocol.parameters(),
+                        inputs.stream().map(ValueText::of).toList(),
+                        draft.coordinators().stream().map(p -> p % size).toList(),
+                        draft.coins().stream()
+                                .filter(coin -> coin.process() < size)
+                                .toList(),
+                        IntStream.range(0, draft.rounds().size())
+                                .mapToObj(index -> resized(index, size))
+                                .toList(),
+                        null)
+                .withOnward(draft.onward().among(size));
     }
 
-    private Round resized(Round round, int size) {
+    private Round resized(int index, int size) {
+        Round round = draft.rounds().get(index);
         Map<Integer, String> lies = new HashMap<>();
         round.lies().forEach((place, lie) -> {
             if (place / n < size && place % n < size) {
@@ -207,7 +226,7 @@ final class DraftEditor {
             }
         });
         return new Round(
-                Round.of(size, (p, q) -> p >= n || q >= n || round.hears(p * n + q))
+                Round.of(size, (p, q) -> p >= n || q >= n ? draft.onward().let(index, p, q) : round.hears(p * n + q))
                         .matrix(),
                 lies);
     }
@@ -250,7 +269,8 @@ final class DraftEditor {
                 loaded.setup().start().map(Moment::initial).orElseGet(() -> values(loaded.after(0)));
         Moment moment = new Moment(run.round(), run.now().alive(), initial, values(run));
         return draft.withRounds(draft.rounds().subList(step(0), draft.rounds().size()))
-                .withStart(LoadedDraft.start(run.protocol(), moment));
+                .withStart(LoadedDraft.start(run.protocol(), moment))
+                .withOnward(draft.onward().moved(from -> Math.max(0, from - step(0))));
     }
 
     private static List<List<Object>> values(Lockstep<?> run) {

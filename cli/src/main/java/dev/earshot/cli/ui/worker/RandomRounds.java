@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 
 /** Draws rounds that satisfy a named predicate and, if some tries suffice, the algorithm's assumptions too. */
 final class RandomRounds {
@@ -43,17 +44,23 @@ final class RandomRounds {
         return named;
     }
 
-    /** The next rounds of the run, which moves on with them. */
-    static <P extends RoundProcess<?, ?>> List<ScheduleDraft.Round> draw(Lockstep<P> run, int count, RequestForm form) {
-        SplittableRandom random = new SplittableRandom(form.number("seed", 0, Integer.MAX_VALUE));
+    /**
+     * The next rounds of the run, which moves on with them.
+     *
+     * @param change is applied to each round that is drawn
+     */
+    static <P extends RoundProcess<?, ?>> List<ScheduleDraft.Round> draw(
+            Lockstep<P> run, int count, String predicate, long seed, UnaryOperator<ScheduleDraft.Round> change) {
+        SplittableRandom random = new SplittableRandom(seed);
         List<ScheduleDraft.Round> rounds = new ArrayList<>();
         while (true) {
-            HeardOfSets sets = next(run, form.text("predicate"), random);
-            rounds.add(ScheduleDraft.Round.of(sets));
+            HeardOfSets sets = next(run, predicate, random);
+            ScheduleDraft.Round round = change.apply(ScheduleDraft.Round.of(sets));
+            rounds.add(round);
             if (rounds.size() == count) {
                 return rounds;
             }
-            run.step(sets);
+            run.step(round.sets(run.n()));
         }
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param protocol the name of the algorithm's class
  * @param start the state in which the run begins, unless that is the initial one
  * @param loop in a lasso, the index of the first round that is said to repeat; every edit drops it
+ * @param onward what shapes the rounds that are added
  */
 public record ScheduleDraft(
         String protocol,
@@ -26,7 +27,8 @@ public record ScheduleDraft(
         List<Coin> coins,
         List<Round> rounds,
         @Nullable Start start,
-        @Nullable Integer loop)
+        @Nullable Integer loop,
+        OnwardPresets onward)
         implements Serializable {
     /** The largest n. */
     public static final int PROCESSES = 64;
@@ -82,6 +84,12 @@ public record ScheduleDraft(
             return matrix.charAt(place) == '1';
         }
 
+        /** This round without the messages that are not let through, given the receiver and then the sender. */
+        Round within(int n, BiPredicate<Integer, Integer> lets) {
+            return new Round(
+                    of(n, (p, q) -> hears(p * n + q) && lets.test(p, q)).matrix(), lies);
+        }
+
         /** The heard-of sets, without the lies. */
         HeardOfSets sets(int n) {
             HeardOfSets sets = HeardOfSets.of(IntStream.range(0, n)
@@ -107,7 +115,7 @@ public record ScheduleDraft(
         rounds = List.copyOf(rounds);
     }
 
-    /** A draft without a loop. */
+    /** A draft without a loop or presets. */
     public ScheduleDraft(
             String protocol,
             Map<String, Integer> parameters,
@@ -116,7 +124,7 @@ public record ScheduleDraft(
             List<Coin> coins,
             List<Round> rounds,
             @Nullable Start start) {
-        this(protocol, parameters, inputs, coordinators, coins, rounds, start, null);
+        this(protocol, parameters, inputs, coordinators, coins, rounds, start, null, OnwardPresets.NONE);
     }
 
     static void requireWithinLimits(int n, int rounds) {
@@ -136,9 +144,9 @@ public record ScheduleDraft(
         return start == null ? 0 : start.round();
     }
 
-    /** The run cut after so many rounds. */
+    /** What the first rounds execute, without a loop or presets. */
     public ScheduleDraft first(int count) {
-        return count < rounds.size() ? withRounds(rounds.subList(0, count)) : this;
+        return withRounds(rounds.subList(0, Math.min(count, rounds.size()))).withOnward(OnwardPresets.NONE);
     }
 
     /** The run as one in which nobody stops, since an edited run did not occur. */
@@ -149,22 +157,26 @@ public record ScheduleDraft(
     }
 
     ScheduleDraft withRounds(List<Round> others) {
-        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, others, start);
+        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, others, start, null, onward);
     }
 
     ScheduleDraft withSetup(Map<String, Integer> values, List<String> others) {
-        return new ScheduleDraft(protocol, values, others, coordinators, coins, rounds, start);
+        return new ScheduleDraft(protocol, values, others, coordinators, coins, rounds, start, null, onward);
     }
 
     ScheduleDraft withChoices(List<Integer> leaders, List<Coin> tosses) {
-        return new ScheduleDraft(protocol, parameters, inputs, leaders, tosses, rounds, start);
+        return new ScheduleDraft(protocol, parameters, inputs, leaders, tosses, rounds, start, null, onward);
     }
 
     ScheduleDraft withLoop(int found) {
-        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, start, found);
+        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, start, found, onward);
     }
 
     ScheduleDraft withStart(@Nullable Start other) {
-        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, other);
+        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, other, null, onward);
+    }
+
+    ScheduleDraft withOnward(OnwardPresets presets) {
+        return new ScheduleDraft(protocol, parameters, inputs, coordinators, coins, rounds, start, null, presets);
     }
 }

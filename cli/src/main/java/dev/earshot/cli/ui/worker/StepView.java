@@ -70,6 +70,7 @@ final class StepView {
                 .and("fields", protocol.fields().names())
                 .and("altering", protocol.isAltered())
                 .and("predicates", RandomRounds.names(protocol, draft.n()))
+                .and("onward", draft.onward().texts(draft.rounds().size()))
                 .and("goals", SearchTask.goals(protocol))
                 .and("start", start())
                 .and("round", at == 0 ? null : round());

@@ -65,7 +65,8 @@ final class TaskDispatcher {
         RequestForm form = call.form();
         LoadedDraft whole = loaded(call, 0);
         int sound = form.number("sound", -1, ScheduleDraft.ROUNDS);
-        RunView run = sound < 0 ? null : loaded(whole.draft().first(sound)).executed();
+        boolean isSound = sound >= whole.draft().rounds().size();
+        RunView run = sound < 0 ? null : (isSound ? whole : loaded(whole.draft().first(sound))).executed();
         StepView view = new StepView(whole, run, form);
         if (run == null || call.drafts().size() == 1) {
             return view.json();

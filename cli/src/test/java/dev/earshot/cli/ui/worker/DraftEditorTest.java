@@ -16,6 +16,8 @@ import dev.earshot.specs.toy.ToyUniformVoting;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an edit leaves as it is. */
 class DraftEditorTest {
@@ -114,5 +116,51 @@ class DraftEditorTest {
             assertThat(new LoadedDraft(protocol, LoadedDraft.draft(protocol, kept), step -> {}).schedule(1))
                     .isEqualTo(kept);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cut&at=2&process=2&onward=1                                      | 110110001
+            cut&at=2&process=2                                               | 111111111
+            split&at=2&process=1&onward=1                                    | 100011011
+            cut&at=2&process=2&onward=1 cut&at=3&process=0&onward=1          | 100010001
+            cut&at=2&process=2&onward=1 split&at=1&process=1&onward=1        | 100011011
+            cut&at=2&process=2&onward=1 all&at=3&onward=1                    | 111111111
+            cut&at=2&process=2&onward=1 all&at=3&onward=1 end&at=2           | 110110001
+            cut&at=2&process=2&onward=1 hear&at=3&from=0&to=1 add&count=10   | 110110001
+            cut&at=2&process=2&onward=1 input&process=0&value=5              | 110110001
+            cut&at=2&process=2&onward=1 end&at=1                             | 111111111
+            cut&at=3&process=2&onward=1 delete&at=1                          | 110110001
+            cut&at=3&process=2&onward=1 delete&at=3                          | 111111111
+            cut&at=2&process=2&onward=1 detach&at=3                          | 110110001
+            cut&at=2&process=2&onward=1 size&n=4                             | 1101110100101101
+            cut&at=2&process=2&onward=1 size&n=2 size&n=3                    | 111111111
+            """)
+    void a_preset_that_goes_on_to_the_end_shapes_the_added_rounds(String edits, String added) {
+        ScheduleDraft draft = edited("protocol=OneThirdRule", ("add&count=2 " + edits + " add&count=1").split(" "));
+
+        assertThat(draft.rounds().get(draft.rounds().size() - 1).matrix()).isEqualTo(added);
+    }
+
+    @Test
+    void a_new_process_does_not_hear_one_that_is_cut_off() {
+        ScheduleDraft draft =
+                edited("protocol=OneThirdRule&n=2", "add&count=1", "cut&at=2&process=0&onward=1", "size&n=3");
+
+        assertThat(draft.rounds()).extracting(ScheduleDraft.Round::matrix).containsExactly("111111111", "100011011");
+    }
+
+    @Test
+    void added_rounds_stay_random_and_without_a_process_that_is_cut_off() {
+        ScheduleDraft draft = edited(
+                "protocol=OneThirdRule&n=4",
+                "random&at=1&onward=1&seed=1&predicate=uniform",
+                "cut&at=1&process=3&onward=1",
+                "add&count=20");
+
+        List<String> matrices =
+                draft.rounds().stream().map(ScheduleDraft.Round::matrix).toList();
+        assertThat(matrices).allMatch(matrix -> matrix.matches("(...0)\\1\\1(000.)"));
+        assertThat(matrices.stream().distinct()).hasSizeGreaterThan(3);
     }
 }
