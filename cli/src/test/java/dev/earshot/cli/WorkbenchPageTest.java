@@ -426,4 +426,37 @@ class WorkbenchPageTest {
                     .containsOnly("delivered");
         }
     }
+
+    private static Object boxes(String mark) {
+        return browser.script(
+                "return [...document.querySelectorAll('#diagram ." + mark + "')].map(it => it.dataset.process).join()");
+    }
+
+    @Test
+    void the_answer_on_a_termination_is_definite_and_no_claim_and_its_run_marks_the_processes() throws IOException {
+        try (ServedWorkbench served = shown(uniformVote())) {
+            await("verdicts", "the good rounds suffice if they come 2 times");
+            assertThat(browser.text("[data-verdict='all decide'] .answer:not(.open)"))
+                    .contains("Next: append .times(2)");
+            assertThat(browser.text("#verdicts"))
+                    .contains("✓ 7 of 8 proved or reached")
+                    .doesNotContain("?");
+            assertThat(served.post("status", "").at("/verification/outcome/claims"))
+                    .hasSize(8);
+            browser.click("[data-verdict='all decide'] .line button");
+            assertThat(browser.text("#ends")).isEqualTo("At the end: p0, p1 undecided");
+
+            uniformVote("uniformMoreThan(2, 3)", "uniformMoreThan(1, 2)");
+            await("verdicts", "the algorithm blocks");
+            browser.click(".answer.bad button");
+
+            assertThat(browser.text(".answer button")).isEqualTo("✗ the algorithm blocks after p2 has crashed");
+            assertThat(browser.text("#verdicts"))
+                    .contains("✓ 7 of 8 proved or reached")
+                    .doesNotContain("?");
+            assertThat(browser.text("#ends")).isEqualTo("At the end: p2 crashed p0, p1 undecided");
+            assertThat(List.of(boxes("crashed"), boxes("undecided"))).containsExactly("2", "0,1");
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
 }

@@ -66,6 +66,16 @@ export function searching(view) {
       outcome.found && action('Open it', showFound, { class: 'link' })]));
 }
 
+/** Why a termination is refuted. Only an answer that the searches did not find is in doubt. */
+function answer(job, { name, answer: { text, evidence, next, never, definite, run } }) {
+  const [style, mark] = never ? ['bad', '✗ '] : definite ? ['', ''] : ['open', '? '];
+  const show = () => open('verdict', { job, run, name: `verify ${name} for ever` });
+  return div({ class: `answer ${style}` },
+    run === undefined ? strong(mark, text) : action(mark + text, show, { class: `link ${style}`, title: 'Open its lasso' }),
+    next && p(`Next: ${next}`),
+    details(summary('Evidence'), pre(evidence.join('\n'))));
+}
+
 function verdict(job, claim) {
   const style = claim.holds ? 'good' : claim.broken ? 'bad' : 'open';
   const text = `${{ good: '✓', bad: '✗', open: '?' }[style]} ${claim.strength}`;
@@ -75,6 +85,7 @@ function verdict(job, claim) {
     div({ class: 'line' }, span(claim.name), claim.run === undefined
       ? span({ class: style }, text)
       : action(text, show, { class: `link ${style}`, title: 'Open its run', 'aria-label': `${claim.name}: ${claim.strength}` })),
+    claim.answer && answer(job, claim),
     claim.holdsIf && p({ class: 'muted' }, `if: ${claim.holdsIf}`),
     claim.progress.map((remark) => p({ class: 'muted' }, remark)),
     advice && details(summary('What to do'), pre(advice)));

@@ -1,7 +1,7 @@
 // The diagram, which the server draws, with the controls that move through it.
 import { addRounds, edit, goTo, move, set, state } from './store.js';
 import { field } from './field.js';
-import { action, stepName, tags } from './parts.js';
+import { action, pid, stepName, tags } from './parts.js';
 
 const { caption, div, h3, input, p, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -17,13 +17,15 @@ function clicked({ target }) {
 
 const drawn = new WeakMap();
 
-function diagram(svg, at, attributes) {
+function diagram(svg, at, attributes, mark = () => {}) {
   const ref = (element) => queueMicrotask(() => {
     const before = element && drawn.get(element);
-    if (!element || (before?.svg === svg && before.at === at)) return;
+    if (!element) return;
+    if (before?.svg !== svg) insert(element, svg);
+    mark(element);
+    if (before?.svg === svg && before.at === at) return;
     drawn.set(element, { svg, at });
     element.querySelector('.current')?.classList.remove('current');
-    if (before?.svg !== svg) insert(element, svg);
     const step = element.querySelector(`[data-step="${at}"]`);
     step?.classList.add('current');
     reveal(step);
@@ -68,6 +70,25 @@ function reveal(step) {
   sheet.scrollTop += Math.min(inner.top - outer.top - 8, Math.max(0, inner.bottom - outer.bottom + 24));
 }
 
+/** The boxes of a process from its crash on, and the last box of a live process without a result. */
+function markProcesses(element, view) {
+  for (const box of element.querySelectorAll('[data-process]')) {
+    const step = Number(box.closest('[data-step]').dataset.step);
+    const { crashed, undecided } = view.processes[box.dataset.process];
+    box.classList.toggle('crashed', step >= crashed);
+    box.classList.toggle('undecided', undecided && !crashed && step === view.executed);
+  }
+}
+
+function ends(view) {
+  const those = (such) => view.processes.flatMap((marks, index) => (such(marks) ? [pid(index)] : [])).join(', ');
+  const crashed = those((marks) => marks.crashed);
+  const undecided = those((marks) => marks.undecided && !marks.crashed);
+  return !view.thrown && view.executed === view.rounds && p({ id: 'ends' }, 'At the end: ',
+    crashed && span({ class: 'crashed', title: 'No other process hears them' }, `${crashed} crashed`), ' ',
+    undecided ? span({ class: 'undecided' }, `${undecided} undecided`) : `every ${crashed ? 'other ' : ''}process has a result`);
+}
+
 function stepper(view) {
   const jump = (text) => ({ at: /^\d+$/.test(text.trim()) ? Math.max(0, Math.min(text - view.offset, view.rounds)) : text });
   return div({ class: 'bar', role: 'group', 'aria-label': 'Steps' },
@@ -106,12 +127,13 @@ export function picture(view) {
     stepper(view),
     view.marked.length > 0 && div({ class: 'bar', id: 'marked' },
       view.marked.map(({ first, text }) => action(text, () => goTo(first), { class: 'link' }))),
+    ends(view),
     view.onward.length > 0 && p({ id: 'onward', class: 'muted' }, `In the rounds that you add, ${view.onward.join(', and ')}.`),
     view.dropped && p({ id: 'dropped', class: 'open' }, `The loop of this lasso is dropped: ${view.dropped}`),
     div({ class: 'sheet', key: 'sheet', tabindex: 0, role: 'group', 'aria-label': 'Space-time diagram' },
       first > 0 && action('↑ Earlier rounds', () => goTo(first), { class: 'more' }),
       div({ class: 'diagrams' },
-        div(compared && h3(`Branch ${state.branch}`), diagram(view.diagram, view.at, { id: 'diagram', onClick: clicked })),
+        div(compared && h3(`Branch ${state.branch}`), diagram(view.diagram, view.at, { id: 'diagram', onClick: clicked }, (element) => markProcesses(element, view))),
         compared && div(h3(`Branch ${state.against}`), diagram(view.otherDiagram, view.at, { id: 'other' }))),
       last < view.executed
         ? action('↓ Later rounds', () => goTo(last + 1), { class: 'more' })

@@ -91,6 +91,11 @@ public record OnwardPresets(List<Preset> presets) implements Serializable {
         return in(round).stream().allMatch(it -> it.lets(receiver, sender));
     }
 
+    /** Whether one of them cuts the process off in the round with this index. */
+    boolean cutsOff(int round, int process) {
+        return in(round).stream().anyMatch(it -> it.kind() == Kind.CUT && it.number() == process);
+    }
+
     /** The preset that draws the round with this index, if that is random. */
     Optional<Preset> random(int round) {
         return in(round).stream().filter(it -> it.kind() == Kind.RANDOM).findFirst();

@@ -84,6 +84,7 @@ final class StepView {
                     .and(
                             "dropped",
                             loaded.lasso().flatMap(LassoCheck.Result::doubt).orElse(null))
+                    .and("processes", ProcessMarks.of(draft, run))
                     .and("executed", run.last())
                     .and("thrown", thrown(run))
                     .and("sharing", loaded.sharing())

@@ -112,9 +112,11 @@ final class VerifyTask {
                 row.and("run", runs.size());
                 runs.add(LoadedDraft.draft(protocol, run.schedule()));
             }
+            ClaimAccounting.terminations(report).stream()
+                    .filter(answer -> answer.claim().equals(claim.name()))
+                    .forEach(answer -> row.and("answer", answer(protocol, answer, runs)));
             claims.add(row);
         }
-        ClaimAccounting.terminations(report).forEach(answer -> claims.add(row(protocol, answer, runs)));
         List<String> refusals = claimsNothing
                 ? List.of(ClaimAccounting.nothingClaimed(report))
                 : report.refusals().stream().map(Report.Refusal::text).toList();
@@ -131,16 +133,15 @@ final class VerifyTask {
                 runs);
     }
 
-    /** The answer on a refuted termination, as a row beside the claims. Its lasso is added to the runs. */
-    private static JsonBuilder row(Protocol<?> protocol, TerminationDiagnosis answer, List<ScheduleDraft> runs) {
-        JsonBuilder row = JsonBuilder.of("name", answer.claim() + ", repeated")
-                .and("kind", "termination")
-                .and("strength", answer.headline())
-                .and("holdsIf", "")
-                .and("progress", List.of())
-                .and("diagnosis", answer.evidence())
-                .and("hint", answer.next().orElse(""))
-                .and("holds", false);
+    /** Why a termination is refuted, which is no further claim. Its lasso is added to the runs. */
+    private static JsonBuilder answer(Protocol<?> protocol, TerminationDiagnosis answer, List<ScheduleDraft> runs) {
+        JsonBuilder row = JsonBuilder.of("text", answer.headline())
+                .and("evidence", answer.evidence())
+                .and("next", answer.next().orElse(""))
+                .and("never", answer.lasso().isPresent())
+                .and(
+                        "definite",
+                        answer.lasso().isPresent() || answer.answer() != TerminationDiagnosis.Answer.UNDECIDED);
         answer.lasso()
                 .filter(it -> it.schedule().n() <= ScheduleDraft.PROCESSES)
                 .ifPresent(lasso -> {

@@ -105,6 +105,40 @@ class TaskDispatcherTest {
         assertThat(view(0).get("dropped").asText()).isEqualTo("it does not consist of whole phases");
     }
 
+    private String crashes() throws IOException {
+        List<String> steps = new ArrayList<>();
+        view(0).get("processes")
+                .forEach(marks -> steps.add(marks.path("crashed").asText("-")));
+        return String.join(" ", steps);
+    }
+
+    @Test
+    void a_process_has_crashed_only_if_it_is_known_to_stay_unheard() throws IOException {
+        create("protocol=OneThirdRule");
+        edit("add&count=1", "cut&at=2&process=2");
+        assertThat(crashes()).isEqualTo("- - -");
+        assertThat(view(0).get("processes").findValuesAsText("undecided")).containsOnly("true");
+
+        ScheduleDraft once = draft;
+        draft = once.withLoop(1);
+        assertThat(crashes()).as("in a loop").isEqualTo("- - 2");
+
+        draft = once;
+        edit("cut&at=2&process=2&onward=1", "add&count=3");
+        assertThat(crashes()).as("cut off to the end").isEqualTo("- - 2");
+        edit("all&at=5");
+        assertThat(crashes()).as("heard again").isEqualTo("- - -");
+        assertThat(view(0).get("processes").findValuesAsText("undecided")).containsOnly("false");
+
+        draft = once.withRounds(List.of(ScheduleDraft.Round.of(3, Integer::equals)))
+                .withLoop(0);
+        assertThat(crashes()).as("in a silent loop").isEqualTo("- - -");
+
+        create("protocol=FloodMin&n=3&parameters=f%3D1");
+        edit("cut&at=1&process=0");
+        assertThat(crashes()).as("in a synchronous system").isEqualTo("1 - -");
+    }
+
     @Test
     void presets_change_one_round_or_all_from_there() {
         create("protocol=OneThirdRule");
