@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.ReportingCommand;
 import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -62,7 +64,7 @@ public final class Shell {
         CommandLine line = Commands.lineFor(args);
         Commands.fitHelp(line, console.columns());
         try {
-            return dispatch(console, prepare, line.parseArgs(args)).code();
+            return dispatch(console, prepare, parsed(console, line, args)).code();
         } catch (ParameterException e) {
             return refuse(console, explain(e));
         } catch (CompilationException | UnreadableProtocolException e) {
@@ -99,6 +101,40 @@ public final class Shell {
         }
     }
 
+    private static ParseResult parsed(Console console, CommandLine line, String... args) {
+        try {
+            return line.parseArgs(args);
+        } catch (ParameterException e) {
+            if (e.getCommandLine().getCommand() instanceof ReportingCommand) {
+                removeEarlierReport(console, args);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Removes the report that these arguments would write, as far as they can be read, and runs no command.
+     *
+     * @throws InputException if it cannot be removed
+     */
+    public static void removeEarlierReport(Console console, String... args) {
+        CommandLine line = Commands.lineFor(args);
+        line.getCommandSpec().parser().collectErrors(true);
+        line.getSubcommands()
+                .values()
+                .forEach(it -> it.getCommandSpec().parser().collectErrors(true));
+        ParseResult parsed = line.parseArgs(args).subcommand();
+        if (parsed != null && parsed.commandSpec().userObject() instanceof ReportingCommand reporting) {
+            OptionSpec format = parsed.commandSpec().findOption("--format");
+            // a mistyped format does not stand for the default one
+            if (parsed.errors().stream()
+                    .anyMatch(e -> e instanceof ParameterException bad && format.equals(bad.getArgSpec()))) {
+                format.setValue(null);
+            }
+            reporting.removeEarlierReport(console);
+        }
+    }
+
     private static Exit dispatch(Console console, Consumer<Command> prepare, ParseResult parsed) throws Exception {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
@@ -117,6 +153,9 @@ public final class Shell {
             throw new InputException("no command is given; the commands are "
                     + String.join(", ", chosen.getSubcommands().keySet()) + "; see "
                     + last.commandSpec().qualifiedName() + " --help");
+        }
+        if (command instanceof ReportingCommand reporting) {
+            reporting.removeEarlierReport(console);
         }
         prepare.accept(command);
         return SERVICES.contains(chosen.getCommandName())

@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.console.ReportingCommand;
 import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.ITypeConverter;
@@ -43,7 +45,7 @@ import picocli.CommandLine.TypeConversionException;
             "Model-check each PROTOCOL: execute every run of N processes, and check every claim.",
             "A shortest counterexample is saved for replay."
         })
-public final class ExploreCommand implements Command {
+public final class ExploreCommand implements Command, ReportingCommand {
     /** How an answer is written. */
     enum Form {
         /** For a person. */
@@ -217,6 +219,16 @@ public final class ExploreCommand implements Command {
                 () -> explorations.of(protocols),
                 found -> print(console, explorations, found));
         return answer.exit();
+    }
+
+    @Override
+    public Optional<Path> reportFolder() {
+        return Optional.ofNullable(folder);
+    }
+
+    @Override
+    public List<String> reportNames() {
+        return form == null || form == Form.TEXT ? List.of() : List.of(form.fileName);
     }
 
     private List<Protocol<?>> protocols(Console console) {

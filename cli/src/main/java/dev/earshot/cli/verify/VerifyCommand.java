@@ -5,6 +5,7 @@ import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.console.ReportingCommand;
 import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "Prove the claims of each PROTOCOL for every n, or show an executed run that breaks them.",
             "Parameters are proved for all values that the algorithm allows. A claim that is neither proved nor refuted gives exit code 2."
         })
-public final class VerifyCommand implements Command {
+public final class VerifyCommand implements Command, ReportingCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROTOCOL",
@@ -245,9 +246,6 @@ public final class VerifyCommand implements Command {
         if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
             throw new InputException("--save-lemmas cannot be combined with --quick, --no-infer or --claim");
         }
-        if (folder != null) {
-            removeEarlierReport(console);
-        }
         try (AttemptFile file = attempts == null ? null : AttemptFile.create(console, attempts)) {
             traced = Optional.ofNullable(file);
             return verifyAndPrint(console, protocols);
@@ -281,14 +279,14 @@ public final class VerifyCommand implements Command {
         return Exit.ofCode(Reports.of(reports).exitCode());
     }
 
-    /** If this verification ends without a report, an earlier one must not pass for its result. */
-    private void removeEarlierReport(Console console) {
-        Path file = folder.resolve(format.fileName());
-        try {
-            Files.deleteIfExists(console.resolve(file));
-        } catch (IOException e) {
-            throw Recordings.unwritable("the report", file, e, "--out");
-        }
+    @Override
+    public Optional<Path> reportFolder() {
+        return Optional.ofNullable(folder);
+    }
+
+    @Override
+    public List<String> reportNames() {
+        return format == null ? List.of(Decided.FILE) : List.of(format.fileName(), Decided.FILE);
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */

@@ -3,6 +3,7 @@ package dev.earshot.maven;
 import dev.earshot.cli.Shell;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
+import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.loading.ProtocolScanner;
 import dev.earshot.specs.loading.ProtocolScanner.Found;
 import dev.earshot.verifier.report.Reports;
@@ -106,6 +107,7 @@ public final class VerifyMojo extends AbstractMojo {
             getLog().info("skipped: a module with packaging pom has no classes");
             return;
         }
+        removeReport();
         List<String> places = classPath.stream()
                 .filter(place -> Files.isReadable(Path.of(place)))
                 .toList();
@@ -128,6 +130,15 @@ public final class VerifyMojo extends AbstractMojo {
                             + " to verify classes from elsewhere, list them in <protocols>");
         } else {
             getLog().info("skipped: there is no protocol with claims in " + classes);
+        }
+    }
+
+    private void removeReport() throws MojoExecutionException {
+        ByteArrayOutputStream unused = new ByteArrayOutputStream();
+        try {
+            Shell.removeEarlierReport(console(unused, unused), "verify", "--format", format, "--out", out.getPath());
+        } catch (InputException e) {
+            throw new MojoExecutionException(e.getMessage(), e);
         }
     }
 
@@ -167,7 +178,8 @@ public final class VerifyMojo extends AbstractMojo {
         return protocols.stream().anyMatch(given -> given.equals(name) || ProtocolScanner.hasSimpleName(name, given));
     }
 
-    private void checkConstructors(List<Found> found, List<String> places) throws MojoFailureException {
+    private void checkConstructors(List<Found> found, List<String> places)
+            throws MojoExecutionException, MojoFailureException {
         List<String> verified = found.stream()
                 .filter(it -> it.kind() == ProtocolScanner.Kind.PROTOCOL)
                 .map(Found::name)
@@ -175,6 +187,8 @@ public final class VerifyMojo extends AbstractMojo {
                 .toList();
         List<String> unproved = ProtocolClasses.unprovedConstructors(verified, places);
         if (requireProvedConstructors && !unproved.isEmpty()) {
+            // the report knows nothing of constructors, and says that all holds
+            removeReport();
             throw new MojoFailureException(String.join("\n", unproved));
         }
         unproved.forEach(getLog()::warn);

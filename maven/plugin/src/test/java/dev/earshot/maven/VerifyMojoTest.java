@@ -337,6 +337,7 @@ class VerifyMojoTest {
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageStartingWith(message)
                 .hasMessageNotContaining("Plain(String)");
+        assertThat(project.resolve("out/earshot.html")).doesNotExist();
     }
 
     @Test
@@ -347,6 +348,19 @@ class VerifyMojoTest {
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoExecutionException.class)
                 .hasMessageContaining("no class there extends RoundProcess");
+    }
+
+    @Test
+    void a_build_that_verifies_nothing_leaves_no_earlier_report() throws Exception {
+        VerifyMojo mojo = mojo();
+        mojo.failIfNoProtocols = true;
+        Path out = Files.createDirectories(project.resolve("out"));
+        Files.writeString(out.resolve("earshot.html"), "all proved");
+        Files.writeString(out.resolve("notes.html"), "mine");
+
+        assertThatThrownBy(mojo::execute).hasMessageStartingWith("there is no protocol in");
+
+        assertThat(out.toFile().list()).containsExactly("notes.html");
     }
 
     @Test

@@ -1,0 +1,37 @@
+package dev.earshot.cli.console;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** A command that writes its verdicts to files in {@code --out}. If it fails, earlier ones must not pass for its result. */
+@NullMarked
+public interface ReportingCommand {
+    /** The folder of {@code --out}, if that is given. */
+    Optional<Path> reportFolder();
+
+    /** The names of the files with verdicts that the command writes there, with its present options. */
+    List<String> reportNames();
+
+    /**
+     * Removes those files, and no others.
+     *
+     * @throws InputException if one cannot be removed, or another command is using the folder
+     */
+    default void removeEarlierReport(Console console) {
+        for (Path file : reportFolder().stream()
+                .flatMap(folder -> reportNames().stream().map(folder::resolve))
+                .filter(file -> Files.isRegularFile(console.resolve(file)))
+                .toList()) {
+            try (Folders lock = new Folders()) {
+                lock.take(console, reportFolder().orElseThrow(), "--out");
+                Files.deleteIfExists(console.resolve(file));
+            } catch (IOException e) {
+                throw Recordings.unwritable("the report", file, e, "--out");
+            }
+        }
+    }
+}
