@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A saved lasso keeps its loop, and is replayed whole if the loop holds of the present code. */
 @NullMarked
@@ -144,6 +145,23 @@ class LassoReplayTest {
         assertThat(ran.out()).contains("REPLAYED 1 round", "-- round 1 can repeat forever");
         assertThat(ran.out()).doesNotContain("undecided").endsWith(" for_ever=1 rounds=1 same=true\n");
         assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"BenOr", "ChandraToueg", "CoordUniformVoting"})
+    void a_loop_repeats_with_its_coins_and_coordinators(String algorithm) throws IOException {
+        assertThat(Ran.in(folder, "explore", algorithm, "--n", "3", "--always", "majority", "--out", "found")
+                        .exit())
+                .isEqualTo(1);
+
+        try (Stream<Path> files = Files.list(folder.resolve("found"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(lasso -> assertThat(
+                                    Ran.in(folder, "replay", lasso.toString()).out())
+                            .contains(" for_ever=1 "));
+        }
     }
 
     /** The lasso that explore finds for UniformVote, replayed with a piece of that class replaced. */
