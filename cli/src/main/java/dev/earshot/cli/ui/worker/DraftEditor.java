@@ -226,7 +226,7 @@ final class DraftEditor {
             }
         });
         return new Round(
-                Round.of(size, (p, q) -> p >= n || q >= n ? draft.onward().let(index, p, q) : round.hears(p * n + q))
+                Round.of(size, (p, q) -> (p >= n || q >= n) ? draft.onward().let(index, p, q) : round.hears(p * n + q))
                         .matrix(),
                 lies);
     }
