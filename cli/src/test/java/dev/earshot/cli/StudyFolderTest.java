@@ -206,6 +206,15 @@ class StudyFolderTest {
     }
 
     @Test
+    void a_value_is_added_with_fewer_repetitions_than_the_folder_has() {
+        study("--set", "repetitions=20");
+
+        Ran ran = study("--set", "loss=0.1,0.2", "--set", "repetitions=2");
+
+        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=4 settings=2 ");
+    }
+
+    @Test
     void added_values_are_read_as_in_a_fresh_study() throws IOException {
         study("--set", "warm-up=0");
         Files.writeString(work.resolve("mix.csv"), "metric,value\ncall_duration,7\nbytes_in,900\ncall_duration,8\n");

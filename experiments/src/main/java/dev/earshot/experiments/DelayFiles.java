@@ -3,6 +3,7 @@ package dev.earshot.experiments;
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.runtime.faults.Links;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +31,9 @@ final class DelayFiles {
 
     private record Group(String text, int n) {}
 
+    private static final IntFunction<DelayFile.Reading> NO_DELAYS = n -> new DelayFile.Reading(Links.NONE, "", "");
+    private static final Contents ABSENT = new Contents(NO_DELAYS, "", Path.of(""), "");
+
     private final List<Path> directories;
     final DelayFileRules rules;
     private final Map<String, Supplier<Contents>> contents = new HashMap<>();
@@ -55,8 +59,12 @@ final class DelayFiles {
     /** The file that the text names, as it was read for a group of n. */
     synchronized LoadedContent loaded(String text, int n) {
         Contents file = contents(text);
-        return new LoadedContent(
-                file.identity(), Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))));
+        return file.equals(ABSENT)
+                ? LoadedContent.ABSENT
+                : new LoadedContent(
+                        file.identity(),
+                        file.identity(),
+                        Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))));
     }
 
     /** The name of the file, and what was read from it for a group of n. */
@@ -80,12 +88,14 @@ final class DelayFiles {
                 throw new IllegalArgumentException("with " + file.name() + " the delay files have more than "
                         + MAX_LINES + " lines together, which is the limit");
             }
-            IntFunction<DelayFile.Reading> delays =
-                    rules == DelayFileRules.UNPARSED ? n -> new DelayFile.Reading(Links.NONE, "", "") : file.read();
+            IntFunction<DelayFile.Reading> delays = rules == DelayFileRules.UNPARSED ? NO_DELAYS : file.read();
             Contents read = new Contents(delays, file.name(), file.path(), file.identity());
             lines += file.lines();
             return () -> read;
         } catch (IllegalArgumentException e) {
+            if (rules == DelayFileRules.UNPARSED && e.getCause() instanceof NoSuchFileException) {
+                return () -> ABSENT;
+            }
             return () -> {
                 throw e;
             };

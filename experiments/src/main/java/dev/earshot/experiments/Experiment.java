@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The runs to execute: every combination of the values of all keys, each some number of times.
@@ -61,8 +61,7 @@ public record Experiment(
 
     /**
      * The same for the report of stored runs. Its settings cannot be run, and their values are only labels, so they may
-     * name rules, policies, classes and files that this Earshot does not know. No delay file is parsed. Its
-     * {@link #origins} have the hashes of those classes and files that are here.
+     * name rules, policies, classes and files that this Earshot does not know. No delay file is parsed.
      *
      * @throws BadExperimentException if the entries describe no grid, or no {@link Workload}
      */
@@ -80,31 +79,34 @@ public record Experiment(
     }
 
     /**
-     * The values whose classes or delay files are here, and are not those of stored runs. Algorithms are left out.
+     * The values with a class or a delay file that is here, and is not that of stored runs. Algorithms are left out.
      *
      * @param hashes the {@link #origins} of those runs
-     * @param hasSameClasses whether the user's classes are known to be the same, whatever their hashes
      */
-    public List<String> changedSince(Map<String, String> hashes, boolean hasSameClasses) {
-        Set<String> changed = new LinkedHashSet<>();
-        for (Setting setting : settings) {
-            for (Key key : Key.WITH_CONTENT) {
-                String value = setting.texts().get(key);
-                List<LoadedContent> loaded = setting.contents(key);
-                boolean isSame = loaded.contains(LoadedContent.UNREADABLE)
-                        // a form that this Earshot does not know is only a label, unless it named a class or a file
-                        ? !hashes.containsKey(value)
-                        : loaded.isEmpty()
-                                || origins.get(value).equals(hashes.get(value))
-                                || (hasSameClasses
-                                        && loaded.stream()
-                                                .allMatch(it -> it.file().isEmpty()));
-                if (!isSame) {
-                    changed.add(value);
-                }
+    public List<String> changedSince(Map<String, String> hashes) {
+        return valuesWith((value, loaded) -> {
+            if (loaded.contains(LoadedContent.UNREADABLE)) {
+                // a form that this Earshot does not know is only a label, unless it named a class or a file
+                return hashes.containsKey(value);
             }
-        }
-        return List.copyOf(changed);
+            String[] stored = hashes.getOrDefault(value, "").split("\\+", -1);
+            return IntStream.range(0, loaded.size())
+                    .anyMatch(i -> loaded.get(i).differsFrom(stored.length == loaded.size() ? stored[i] : ""));
+        });
+    }
+
+    /** The values of a stored experiment that name a class or a delay file that is not here. */
+    public List<String> absent() {
+        return valuesWith((value, loaded) -> loaded.contains(LoadedContent.ABSENT));
+    }
+
+    private List<String> valuesWith(BiPredicate<String, List<LoadedContent>> contents) {
+        return settings.stream()
+                .flatMap(setting -> Key.WITH_CONTENT.stream()
+                        .filter(key -> contents.test(setting.texts().get(key), setting.contents(key)))
+                        .map(setting.texts()::get))
+                .distinct()
+                .toList();
     }
 
     /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */

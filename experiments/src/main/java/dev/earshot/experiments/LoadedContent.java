@@ -1,25 +1,25 @@
 package dev.earshot.experiments;
 
-import java.nio.file.NoSuchFileException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A user's class or delay file that was loaded for the value of a key.
  *
- * @param hash changes when the class or the file does
+ * @param hash changes when the class or the file does, and not when Earshot does
+ * @param formerHash what releases up to 0.9.0 stored. For a class, it also covers the classes of Earshot that it uses
  * @param file empty for a class
  */
 @NullMarked
-record LoadedContent(String hash, Optional<LoadedFile> file) {
-    /** Stands for what is there and cannot be loaded. No stored run was made with it. */
-    static final LoadedContent UNREADABLE = new LoadedContent("unreadable", Optional.empty());
+record LoadedContent(String hash, String formerHash, Optional<LoadedFile> file) {
+    /** Stands for a class or file that a stored study names, and that is not here. */
+    static final LoadedContent ABSENT = new LoadedContent("absent", "absent", Optional.empty());
 
-    /** Whether loading failed because there is no such class or file. */
-    static boolean isAbsence(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof ClassNotFoundException || cause instanceof NoSuchFileException);
+    /** Stands for all that a value names, if the value cannot be read. */
+    static final LoadedContent UNREADABLE = new LoadedContent("unreadable", "unreadable", Optional.empty());
+
+    /** Whether this is here, and is not known to be what had the stored hash. */
+    boolean differsFrom(String stored) {
+        return !equals(ABSENT) && !hash.equals(stored) && !formerHash.equals(stored);
     }
 }

@@ -45,7 +45,7 @@ public final class Models {
     private final Map<String, Delay> delays;
     private final Map<String, Function<Context, MessageLoss>> losses;
 
-    private final Map<Class<?>, String> hashes;
+    private final Map<Class<?>, LoadedContent> hashes;
     private final Consumer<LoadedContent> loaded;
 
     /**
@@ -115,8 +115,9 @@ public final class Models {
             loaded.accept(files.loaded(text, n));
             return links;
         } else if (UserClass.isNamedBy(text)) {
-            UserClass<Delay> type = own(text, Delay.class);
-            return Links.all(delays.computeIfAbsent(text, any -> UserClassAdapters.delay(type)));
+            return own(text, Delay.class)
+                    .map(type -> Links.all(delays.computeIfAbsent(text, any -> UserClassAdapters.delay(type))))
+                    .orElse(Links.NONE);
         }
         return Links.all(delays.computeIfAbsent(text, Models::delay));
     }
@@ -166,13 +167,16 @@ public final class Models {
 
     /** Makes the user's loss that the text names. */
     Function<Context, MessageLoss> loss(String text) {
-        UserClass<MessageLoss> type = own(text, MessageLoss.class);
-        return losses.computeIfAbsent(text, any -> UserClassAdapters.loss(type));
+        return own(text, MessageLoss.class)
+                .map(type -> losses.computeIfAbsent(text, any -> UserClassAdapters.loss(type)))
+                .orElse(link -> random -> false);
     }
 
     TimeoutPolicy timeout(String text) {
         return UserClass.isNamedBy(text)
-                ? new UserClassAdapters.Policy(own(text, TimeoutPolicy.class))
+                ? own(text, TimeoutPolicy.class)
+                        .<TimeoutPolicy>map(UserClassAdapters.Policy::new)
+                        .orElseGet(() -> Policies.timeout(Policies.defaultTimeout()))
                 : Policies.timeout(text);
     }
 
@@ -181,7 +185,10 @@ public final class Models {
             case "default" -> timeouts;
             case "broadcast" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.broadcast());
             case "relayed" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.relayed());
-            default -> new SynchronisedTimeouts(timeouts, own(text, Synchroniser.class)::make);
+            default ->
+                own(text, Synchroniser.class)
+                        .<TimeoutPolicy>map(type -> new SynchronisedTimeouts(timeouts, type::make))
+                        .orElse(timeouts);
         };
     }
 
@@ -190,9 +197,22 @@ public final class Models {
         return UserClass.isNamedBy(model) || DelayFile.isNamedBy(model);
     }
 
-    private <T> UserClass<T> own(String text, Class<T> wanted) {
-        UserClass<T> own = UserClass.of(text, wanted, classes);
-        loaded.accept(new LoadedContent(hashes.computeIfAbsent(own.type(), CodeIdentity::of), Optional.empty()));
-        return own;
+    /** Empty if a stored study names a class that is not here. Nothing is run then, so any model can stand in. */
+    private <T> Optional<UserClass<T>> own(String text, Class<T> wanted) {
+        try {
+            UserClass<T> own = UserClass.of(text, wanted, classes);
+            loaded.accept(hashes.computeIfAbsent(own.type(), Models::hashed));
+            return Optional.of(own);
+        } catch (IllegalArgumentException e) {
+            if (files.rules != DelayFileRules.UNPARSED || !(e.getCause() instanceof ClassNotFoundException)) {
+                throw e;
+            }
+            loaded.accept(LoadedContent.ABSENT);
+            return Optional.empty();
+        }
+    }
+
+    private static LoadedContent hashed(Class<?> type) {
+        return new LoadedContent(CodeIdentity.withoutRuntime(type), CodeIdentity.of(type), Optional.empty());
     }
 }

@@ -260,17 +260,15 @@ public record Parameters(
                 }
                 return value;
             } catch (DelayFiles.BadFileException e) {
-                return unread(key, e.getMessage(), e);
+                return unread(key, e.getMessage());
             } catch (IllegalArgumentException e) {
-                return unread(key, UnknownFormException.explain(e, key.allowed()), e);
+                return unread(key, UnknownFormException.explain(e, key.allowed()));
             }
         }
 
-        private <T> T unread(Key key, String problem, IllegalArgumentException cause) {
+        private <T> T unread(Key key, String problem) {
             problems.put(key, problem);
-            if (!LoadedContent.isAbsence(cause)) {
-                contents.put(key, List.of(LoadedContent.UNREADABLE));
-            }
+            contents.put(key, List.of(LoadedContent.UNREADABLE));
             return null;
         }
 

@@ -80,7 +80,7 @@ class ArchitectureTest {
             .whereLayer("reports")
             .mayOnlyBeAccessedByLayers("searches");
 
-    /** A stored setting has neither. The picture of a run is drawn only where it can be run. */
+    /** A stored setting has no parameters, and may have no protocol. The picture of a run is drawn only where it can be run. */
     @ArchTest
     static final ArchRule reports_need_no_parsed_setting = noClasses()
             .that()

@@ -161,7 +161,8 @@ class UserClassAdaptersTest {
 
     @Test
     void a_class_on_one_link_is_part_of_what_a_stored_study_was_made_with() {
-        assertThat(read("loss: 0.1 + p0 -> p1 @Every(3)").origins()).containsValue(CodeIdentity.of(Every.class));
+        assertThat(read("loss: 0.1 + p0 -> p1 @Every(3)").origins())
+                .containsValue(CodeIdentity.withoutRuntime(Every.class));
     }
 
     @Test

@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  * The answer that reports an experiment's results.
  *
  * @param undecided the fraction of the instances of a setting that may be undecided
+ * @param folder where the report is written, if it is
  */
-record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<String, String> environment) {
+record ExperimentAnswer(Summary summary, double undecided, Optional<Path> folder, Map<String, String> environment) {
     /** What stands in the environment before the name of code or of a file whose hash it has. */
     static final String CONTENT_OF = "content of ";
 
@@ -261,11 +262,13 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 + summary.lacking().stream()
                         .map(sentence -> "  undecided: " + sentence + "\n")
                         .collect(Collectors.joining())
-                + origins() + "  report:  "
-                + folder.resolve("report.html")
-                + "\n"
+                + origins() + folder.map(this::files).orElse("");
+    }
+
+    private String files(Path written) {
+        return "  report:  " + written.resolve("report.html") + "\n"
                 + (summary.experiment().instanceRows() && summary.lacking().isEmpty()
-                        ? "  rows:    " + folder.resolve(InstanceCsv.FILE) + "\n"
+                        ? "  rows:    " + written.resolve(InstanceCsv.FILE) + "\n"
                         : "");
     }
 

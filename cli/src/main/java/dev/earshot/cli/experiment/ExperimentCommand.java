@@ -255,7 +255,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         StudyText named = ExperimentLoader.withFormerDefaults(text);
         Map<String, String> hashes = shards.study().contents();
         boolean isUpgraded = !shards.areOf(ShardedExperiment.code());
-        StoredExperiment stored = new StoredExperiment(console, classPath, named, hashes, isUpgraded, any -> false);
+        StoredExperiment stored = new StoredExperiment(console, classPath, named, hashes, isUpgraded);
         boolean repeats = !isUpgraded && stored.obstacle().isEmpty();
         Experiment experiment = repeats ? ExperimentLoader.read(console, classPath, named) : stored.experiment();
         ExperimentShards records = ExperimentShards.merging(experiment, shards);
@@ -275,7 +275,10 @@ public final class ExperimentCommand extends Question implements Shardable {
         console.folders().take(console, report.folder(), "--out");
         Path out = console.resolve(report.folder());
         List<Run> runs = records.merge(shards, out);
-        withOptions(repeat).write(out, environment.get("earshot"));
+        // the copies of an earlier merge may be the last ones
+        if (stored.obstacle().isEmpty() || !Files.exists(out.resolve(RepeatFolder.NAME))) {
+            withOptions(repeat).write(out, environment.get("earshot"));
+        }
         noteDown(console, runs);
         Summary summary = Summary.of(experiment, runs).lacking(stored.lacking());
         if (repeats || (records.isReal() && !InstanceCsv.covers(experiment, runs, out))) {

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,24 +64,6 @@ final class RepeatFolder {
         folder.inputs.add(file, ExperimentFile.text(text.entries()).getBytes(StandardCharsets.UTF_8));
         folder.arguments.add(folder.path(file));
         return folder;
-    }
-
-    /** Whether all of the user's classes are compiled from sources that the study in the folder has copied. */
-    static boolean hasSourcesOf(ClassPath classes, Path results) {
-        if (classes.compiledSources().isEmpty() || !classes.entries().stream().allMatch(SourceFile::isNamedBy)) {
-            return false;
-        }
-        try {
-            Set<String> copied = RepeatScript.hashes(results.resolve(NAME).resolve(SCRIPT));
-            for (Path source : classes.compiledSources()) {
-                if (!copied.contains(ContentHash.of(source))) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** Adds the sources and delay files of the experiment, and the defaults that it has taken. */

@@ -10,11 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The script of a {@link RepeatFolder}. It is for a POSIX shell, on whatever system it is written. */
@@ -69,10 +67,14 @@ final class RepeatScript {
 
     /** The real paths of the copies that a script lists, as far as they are in its folder and still have their hashes. */
     static List<Path> unchangedCopies(Path script) throws IOException {
+        if (!isAt(script)) {
+            return List.of();
+        }
+        Path folder = script.resolveSibling(".").toRealPath();
         List<Path> copies = new ArrayList<>();
-        for (Matcher listed : listedCopies(script)) {
-            Path folder = script.resolveSibling(".").toRealPath();
-            if (new File(folder.toFile(), listed.group(2)).isFile()) {
+        for (String line : new String(Files.readAllBytes(script), StandardCharsets.UTF_8).split("\n", -1)) {
+            Matcher listed = COPY_LINE.matcher(line);
+            if (listed.matches() && new File(folder.toFile(), listed.group(2)).isFile()) {
                 Path copy = folder.resolve("./" + listed.group(2)).normalize();
                 if (copy.startsWith(folder)
                         && copy.equals(copy.toRealPath())
@@ -82,21 +84,6 @@ final class RepeatScript {
             }
         }
         return copies;
-    }
-
-    /** The hashes that the files had which a script lists as copied. */
-    static Set<String> hashes(Path script) throws IOException {
-        return listedCopies(script).stream().map(listed -> listed.group(1)).collect(Collectors.toSet());
-    }
-
-    private static List<Matcher> listedCopies(Path script) throws IOException {
-        if (!isAt(script)) {
-            return List.of();
-        }
-        return Stream.of(new String(Files.readAllBytes(script), StandardCharsets.UTF_8).split("\n", -1))
-                .map(COPY_LINE::matcher)
-                .filter(Matcher::matches)
-                .toList();
     }
 
     /** Whether the file is such a script. */

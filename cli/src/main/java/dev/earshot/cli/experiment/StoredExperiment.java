@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,15 +28,12 @@ final class StoredExperiment {
     private final List<String> doubts = new ArrayList<>();
     private final Map<String, StoredAlgorithm> absent = new LinkedHashMap<>();
     private final ClassPath classes;
-    private final boolean hasSameSources;
     private final Experiment experiment;
 
     /**
      * @param text with the defaults that the runs were made with
      * @param hashes the {@link Experiment#origins} of the runs
      * @param isUpgraded whether another Earshot made the runs
-     * @param hasSameSources whether classes are compiled from the sources that made the runs. The hash of a class covers
-     *     the classes of Earshot that it uses, so after an upgrade it cannot tell.
      * @throws dev.earshot.experiments.BadExperimentException if the text describes no grid
      */
     StoredExperiment(
@@ -45,17 +41,15 @@ final class StoredExperiment {
             ClassPathOption classPath,
             StudyText text,
             Map<String, String> hashes,
-            boolean isUpgraded,
-            Predicate<ClassPath> hasSameSources) {
+            boolean isUpgraded) {
         this.hashes = hashes;
         this.isUpgraded = isUpgraded;
         this.classes = classes(console, classPath, text, doubts);
-        this.hasSameSources = isUpgraded && hasSameSources.test(classes);
         this.experiment = Experiment.stored(
                 text.entries(),
                 this::algorithm,
                 new Models(classes.loader(), ExperimentLoader.directories(console, text)));
-        experiment.changedSince(hashes, this.hasSameSources).forEach(name -> doubts.add(changed(name)));
+        experiment.changedSince(hashes).forEach(name -> doubts.add(changed(name)));
     }
 
     private static ClassPath classes(Console console, ClassPathOption classPath, StudyText text, List<String> doubts) {
@@ -75,7 +69,7 @@ final class StoredExperiment {
         StoredAlgorithm found = StoredAlgorithm.find(
                 () -> ExperimentLoader.protocol(name, n, classes),
                 isUpgraded,
-                here -> hasSameSources || here.identity().equals(hashes.get(name)));
+                here -> here.identity().equals(hashes.get(name)));
         if (found.protocol().isEmpty() && absent.putIfAbsent(name, found) == null && found.isChanged()) {
             doubts.add(changed(name));
         }
@@ -104,8 +98,7 @@ final class StoredExperiment {
     Optional<String> obstacle() {
         return doubt().or(() ->
                         absent.values().stream().map(StoredAlgorithm::obstacle).findFirst())
-                .or(() -> hashes.keySet().stream()
-                        .filter(name -> !experiment.origins().containsKey(name))
+                .or(() -> experiment.absent().stream()
                         .map(name -> name + " is not here")
                         .findFirst());
     }

@@ -65,8 +65,7 @@ final class StoredFolder {
                     classPath,
                     ExperimentLoader.withDefaultsOf(folder, text),
                     Origin.contents(folder),
-                    !Origin.isOfThisEarshot(folder),
-                    classes -> RepeatFolder.hasSourcesOf(classes, folder));
+                    !Origin.isOfThisEarshot(folder));
             return StoredStudy.in(folder, inputs.experiment())
                     .map(study -> new StoredFolder(folder, inputs, study))
                     .filter(stored -> stored.summary.runs() > 0);
@@ -97,12 +96,15 @@ final class StoredFolder {
 
     /** Whether the stored runs answer the study, for the classes and files that are here. */
     boolean answers() {
-        return isComplete && !lacksRows && inputs.doubt().isEmpty();
+        return isComplete
+                && study.hasSameValues()
+                && !lacksRows
+                && inputs.doubt().isEmpty();
     }
 
     /**
      * Whether the Earshot that made the runs is here, and could add to their report: the counterexample, which no
-     * folder keeps, the picture of a run, or a new order of the values.
+     * folder keeps, or the picture of a run.
      */
     boolean gainsByRuns() {
         return !isUpgraded
@@ -113,8 +115,7 @@ final class StoredFolder {
                                         .workload()
                                         .real())
                                 .isPresent()
-                        || ExperimentReport.lacksPicture(summary, folder)
-                        || !study.hasSameValues());
+                        || ExperimentReport.lacksPicture(summary, folder));
     }
 
     /** Whether another Earshot made the runs. */
@@ -130,12 +131,11 @@ final class StoredFolder {
     /**
      * Reports the runs of a folder that {@link #answers}.
      *
-     * @param copies replace the earlier ones only if all classes and files of the runs are here
+     * @param copies replace the earlier ones only if all the code and files that made the runs are here
      */
     Answer report(Console console, StudyReport report, BiFunction<Experiment, ClassPath, RepeatFolder> copies) {
-        if (inputs.obstacle().isEmpty()) {
-            copies.apply(inputs.experiment(), inputs.classes())
-                    .write(folder, environment().getOrDefault("earshot", UNKNOWN));
+        if (!isUpgraded && inputs.obstacle().isEmpty()) {
+            copies.apply(inputs.experiment(), inputs.classes()).write(folder, StudyReport.version());
         }
         return report(console, report, List.of());
     }
@@ -146,7 +146,9 @@ final class StoredFolder {
         if (!isComplete) {
             lacking.add("the folder lacks runs of this study");
         }
-        if (isComplete && lacksRows) {
+        if (!study.hasSameValues()) {
+            lacking.add("the folder was filled with other values, or in another order, so its files stay as they are");
+        } else if (isComplete && lacksRows) {
             lacking.add(InstanceCsv.FILE + " lacks the rows of some runs");
         }
         inputs.doubt().ifPresent(doubt -> lacking.add("the runs may be of other classes or files, since " + doubt));
@@ -158,7 +160,7 @@ final class StoredFolder {
     }
 
     private Answer report(Console console, StudyReport report, List<String> lacking) {
-        if (isComplete && study.isUnsealed()) {
+        if (isComplete && study.hasSameValues() && study.isUnsealed()) {
             study.seal();
         }
         Map<String, String> environment = environment();
@@ -169,7 +171,9 @@ final class StoredFolder {
                             + (UNKNOWN.equals(release) ? "another Earshot" : "the Earshot " + release)
                             + ", which made the runs; --replace measures them anew");
         }
-        return report.write(summary.lacking(lacking).lacking(inputs.lacking()), environment);
+        Summary all = summary.lacking(lacking).lacking(inputs.lacking());
+        // the files of a folder number its settings alike
+        return study.hasSameValues() ? report.write(all, environment) : report.unwritten(all, environment);
     }
 
     /** That in which the runs were made. */

@@ -10,6 +10,7 @@ import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.Summary;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,9 +30,18 @@ record StudyReport(Console console, ClassPathOption classPath, Path folder, doub
     Answer write(Summary summary, Map<String, String> environment) {
         Path out = console.resolve(folder);
         ExperimentReport.write(summary, out, environment);
-        Answer answer = new ExperimentAnswer(summary, undecided, folder, environment)
-                .answer(ExperimentCommand.kept(classPath, console, summary));
+        Answer answer = answer(summary, Optional.of(folder), environment);
         ExperimentReport.replace(out.resolve(StoredSummary.FILE), AnswerFormat.JSON.write("experiment", answer));
         return answer;
+    }
+
+    /** The same answer, without files. */
+    Answer unwritten(Summary summary, Map<String, String> environment) {
+        return answer(summary, Optional.empty(), environment);
+    }
+
+    private Answer answer(Summary summary, Optional<Path> written, Map<String, String> environment) {
+        return new ExperimentAnswer(summary, undecided, written, environment)
+                .answer(ExperimentCommand.kept(classPath, console, summary));
     }
 }

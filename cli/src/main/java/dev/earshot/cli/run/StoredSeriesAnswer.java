@@ -108,7 +108,8 @@ record StoredSeriesAnswer(
         return new Answer(
                 Exit.REFUTED,
                 "REFUTED  " + protocol.name() + "   " + what + "\n  found after " + strength
-                        + "\n  the shards keep only the number of that run; that release shows it with:\n  " + command
+                        + "\n  the shards keep only the number of that run, so the other figures leave it out; that release shows it with:\n  "
+                        + command
                         + "\n",
                 data,
                 summary);

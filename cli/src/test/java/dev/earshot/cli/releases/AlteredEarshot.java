@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.sim.Simulation;
 import java.io.File;
@@ -35,6 +36,12 @@ final class AlteredEarshot implements AutoCloseable {
     private final URLClassLoader loader;
 
     private AlteredEarshot(Path altered) throws IOException {
+        // so that the class files which every policy uses are others too
+        alter(altered, TimeoutPolicy.class, "fixed", () -> {
+            InsnList nothing = new InsnList();
+            nothing.add(new InsnNode(Opcodes.NOP));
+            return nothing;
+        });
         List<URL> path = new ArrayList<>(List.of(altered.toUri().toURL()));
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             path.add(Path.of(entry).toUri().toURL());
@@ -42,11 +49,15 @@ final class AlteredEarshot implements AutoCloseable {
         loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
-    /** One that knows no rules of the runtime, and breaks down if it starts a simulation or parses a delay file. */
+    /** One that knows no rules of the runtime, refuses every delay file that it parses, and breaks down if it simulates. */
     static AlteredEarshot thatRunsNothing(Path folder) throws IOException {
         alter(folder, RuleSet.class, "parse", () -> throwing(IllegalArgumentException.class, "no such rules"));
         alter(folder, Simulation.class, "<init>", () -> throwing(InternalError.class, "a run was made"));
-        alter(folder, DelayFile.class, "read", () -> throwing(InternalError.class, "a delay file was parsed"));
+        alter(
+                folder,
+                DelayFile.class,
+                "read",
+                () -> throwing(IllegalArgumentException.class, "a delay file was parsed"));
         return new AlteredEarshot(folder);
     }
 

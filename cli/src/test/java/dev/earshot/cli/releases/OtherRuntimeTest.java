@@ -175,10 +175,10 @@ class OtherRuntimeTest {
         }
         assertHasFiguresOf(stored.resolve("runs.csv"), reported);
         assertHasSummary(stored.resolve("summary.json"), reported);
-        // the hash of a model in a jar covers classes of Earshot, so it cannot show that the model is the same
+        // up to 0.9.0 the hash of a policy covers classes of Earshot, so it cannot show that the policy is the same
         assertThat(reported.at("/experiment/lacking").isMissingNode())
                 .as(reported.at("/experiment/lacking").toString())
-                .isEqualTo(!study.endsWith("models"));
+                .isEqualTo(!Files.readString(stored.resolve("experiment.txt")).contains("content of class:"));
     }
 
     private static void copy(Path from, Path to) throws IOException {

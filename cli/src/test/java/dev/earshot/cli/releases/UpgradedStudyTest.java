@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -15,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a study of 0.9.0 that is asked for more than it has stored, where its runs come out differently. */
+/** What becomes of a stored study in an Earshot whose runs come out differently. */
 @Tag("medium")
 class UpgradedStudyTest {
     private static final String CANNOT_GO_ON = "undecided: this Earshot cannot go on with them, so finish with the"
@@ -28,6 +31,7 @@ class UpgradedStudyTest {
     Path folder;
 
     private Path study;
+    private Map<String, String> stored;
 
     @BeforeAll
     static void alter(@TempDir Path classes) throws IOException {
@@ -39,8 +43,35 @@ class UpgradedStudyTest {
         altered.close();
     }
 
+    /** A study as 0.9.0 stored it. */
     private void copy(String name) throws IOException {
         study = FrozenRelease.TENTH.copy("studies/" + name, folder);
+        remember();
+    }
+
+    /** The same study as this Earshot stores it. */
+    private void make(String name, String... options) throws IOException {
+        study = FrozenRelease.TENTH.copy("studies/" + name, folder);
+        CommandResult made = CommandResult.in(
+                study,
+                command(Stream.concat(Stream.of("--replace"), Stream.of(options))
+                        .toArray(String[]::new)));
+        assertThat(made.exit()).as(made.err()).isZero();
+        remember();
+    }
+
+    private void remember() throws IOException {
+        stored = files();
+    }
+
+    private Map<String, String> files() throws IOException {
+        Map<String, String> contents = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(study.resolve("begun"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                contents.put(study.resolve("begun").relativize(file).toString(), Files.readString(file));
+            }
+        }
+        return contents;
     }
 
     private static Object[] command(String... options) {
@@ -58,12 +89,10 @@ class UpgradedStudyTest {
         Files.writeString(study.resolve(file), change.apply(before));
     }
 
-    private void assertKeeps(String... files) {
-        for (String file : files) {
-            assertThat(study.resolve("begun/" + file))
-                    .hasSameBinaryContentAs(
-                            FrozenRelease.TENTH.file("studies/" + study.getFileName() + "/begun/" + file));
-        }
+    private void assertKeeps(String... names) throws IOException {
+        Map<String, String> now = files();
+        assertThat(names)
+                .allSatisfy(name -> assertThat(now.get(name)).isNotNull().isEqualTo(stored.get(name)));
     }
 
     private String picture() throws IOException {
@@ -73,27 +102,44 @@ class UpgradedStudyTest {
     }
 
     @Test
-    void a_complete_study_keeps_its_picture_and_needs_neither_its_delay_file_nor_its_policy() throws Exception {
+    void a_study_of_0_9_0_keeps_its_picture_and_needs_neither_its_delay_file_nor_its_policy() throws Exception {
         copy("own");
         String picture = picture();
-
-        CommandResult whole = reopen();
         Files.delete(study.resolve("delays.csv"));
         Files.delete(study.resolve("Growing.java"));
-        CommandResult bare = reopen();
 
-        assertThat(whole.exit()).as(whole.out()).isZero();
-        assertThat(whole.err())
+        CommandResult reported = reopen();
+
+        assertThat(reported.exit()).as(reported.out()).isZero();
+        assertThat(reported.err())
                 .isEqualTo("note: the figures are those of the Earshot 0.9.0, which made the runs; --replace measures"
                         + " them anew\n");
-        assertThat(bare).isEqualTo(whole);
         assertThat(picture()).isEqualTo(picture);
         assertKeeps("runs.csv", "instances.csv", "experiment.txt", "repeat/run.sh", "repeat/Growing.java");
     }
 
     @Test
+    void a_policy_is_recognised_although_the_classes_of_earshot_that_it_uses_have_changed() throws Exception {
+        make("own");
+
+        assertThat(reopen().exit()).isZero();
+    }
+
+    @Test
+    void the_picture_outlasts_the_report_of_fewer_runs() throws Exception {
+        make("own", "--set=repetitions=9");
+        String picture = picture();
+
+        reopen("--set=repetitions=1");
+        assertThat(picture()).isEqualTo(picture.replace("the run with the median latency", "a stored run"));
+
+        reopen("--set=repetitions=9");
+        assertThat(picture()).isEqualTo(picture);
+    }
+
+    @Test
     void more_runs_are_not_mixed_in_and_the_stored_ones_are_reported() throws Exception {
-        copy("own");
+        make("own");
 
         CommandResult more = reopen("--set=repetitions=4");
 
@@ -115,17 +161,31 @@ class UpgradedStudyTest {
         assertThat(study.resolve("begun/runs.csv")).hasSameTextualContentAs(study.resolve("extended.csv"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1,0,0.2", "0.2,0"})
+    void other_values_or_another_order_change_no_file(String losses) throws Exception {
+        copy("until");
+
+        CommandResult other = reopen("--set=loss=" + losses);
+
+        assertThat(other.out())
+                .contains("so its files stay as they are", "RESULT runs=65 settings=2 ")
+                .doesNotContain("report.html");
+        assertThat(other.exit()).isEqualTo(2);
+        assertThat(files()).isEqualTo(stored);
+    }
+
     @Test
     void no_value_is_ranked_beside_one_without_runs() throws Exception {
-        copy("until");
-        assertThat(reopen().out()).contains("lowest mean latency: loss=0");
+        make("until", "--set=loss=0,0.1,0.2");
+        assertThat(reopen("--set=loss=0,0.1,0.2").out()).contains("lowest mean latency: loss=0");
+        edit("begun/runs.csv", text -> text.replaceAll("(?m)^0,.*\n", ""));
 
-        CommandResult more = reopen("--set=loss=0.1,0,0.2", "--set=n=4,7");
+        CommandResult partial = reopen("--set=loss=0,0.1,0.2");
 
-        assertThat(more.out()).contains("RESULT runs=65 settings=2 ").doesNotContain("lowest");
-        assertThat(more.exit()).isEqualTo(2);
+        assertThat(partial.out()).contains(" settings=2 ").doesNotContain("lowest");
+        assertThat(partial.exit()).isEqualTo(2);
         assertThat(study.resolve("begun/report.html")).content().contains("No setting is ranked, since some have no");
-        assertKeeps("runs.csv", "experiment.txt");
     }
 
     @Test
@@ -149,7 +209,7 @@ class UpgradedStudyTest {
                 "Growing.java | Duration step | Duration step, int more | class:Growing(20ms) has another hash"
             })
     void an_edit_is_not_taken_for_the_upgrade(String file, String from, String to, String why) throws Exception {
-        copy("own");
+        make("own");
         edit(file, text -> text.replace(from, to));
 
         CommandResult edited = reopen();
@@ -160,8 +220,35 @@ class UpgradedStudyTest {
     }
 
     @Test
+    void nor_is_it_hidden_by_a_missing_file_of_the_same_value() throws Exception {
+        Path far = Files.writeString(folder.resolve("far.csv"), "20\n30\n");
+        String delay = "--set=delay=measured(" + far + ", ms) + p0 <-> p1 measured(delays.csv, ms)";
+        make("own", delay);
+        Files.delete(far);
+        assertThat(reopen(delay).exit()).isZero();
+
+        edit("delays.csv", text -> "500\n");
+
+        assertThat(reopen(delay).out()).contains("has another hash");
+        assertThat(CommandResult.in(study, command(delay)).exit()).isEqualTo(3);
+    }
+
+    @Test
+    void a_merge_without_the_files_keeps_the_copies_of_an_earlier_one() throws Exception {
+        make("own");
+
+        CommandResult.in(study, "experiment", "experiment.yaml", "--out=sharded", "--shard=0/1");
+        CommandResult.in(study, "merge", "sharded", "--classpath=Growing.java");
+        CommandResult again = altered.in(study, "merge", "sharded");
+
+        assertThat(again.out()).contains("RESULT runs=6 ");
+        assertThat(study.resolve("sharded/repeat/Growing.java")).exists();
+        assertThat(study.resolve("sharded/repeat/delays.csv")).exists();
+    }
+
+    @Test
     void rows_that_are_missing_or_of_fewer_runs_are_not_made_by_another_runtime() throws Exception {
-        copy("own");
+        make("own");
         edit("begun/instances.csv", text -> text.replaceAll("(?m)^2,1,.*\n", ""));
         CommandResult fewer = reopen();
         Files.delete(study.resolve("begun/instances.csv"));

@@ -15,11 +15,13 @@ public final class ExperimentReport {
 
     private ExperimentReport() {}
 
-    /** Whether the report of a stored study would lack the picture of a run, since the folder's page has none of it. */
+    /** Whether the report of a stored study would lack the picture of its median run. */
     public static boolean lacksPicture(Summary summary, Path folder) {
         try {
             return summary.drawn().isPresent()
-                    && RunPicture.of(summary, folder.resolve(PAGE)).isEmpty();
+                    && RunPicture.of(summary, folder.resolve(PAGE))
+                            .filter(RunPicture::isMedian)
+                            .isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException("the report in " + folder + " cannot be read", e);
         }
@@ -36,7 +38,7 @@ public final class ExperimentReport {
         plots.putAll(Plots.of(summary));
         Plot main = MainPlot.of(summary, plots);
         try {
-            Optional<String> picture = RunPicture.of(summary, folder.resolve(PAGE));
+            Optional<RunPicture> picture = RunPicture.of(summary, folder.resolve(PAGE));
             Path pictures = Files.createDirectories(folder.resolve("plots"));
             OutdatedPlots.delete(folder);
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {

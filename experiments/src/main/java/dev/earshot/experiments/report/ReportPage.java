@@ -56,14 +56,14 @@ final class ReportPage {
             Summary summary,
             Plot main,
             Map<String, Plot> plots,
-            Optional<String> picture,
+            Optional<RunPicture> picture,
             Map<String, String> environment) {
         ReportPage page = new ReportPage(summary, plots, environment);
         page.write(main, picture);
         return page.out.toString();
     }
 
-    private void write(Plot main, Optional<String> picture) {
+    private void write(Plot main, Optional<RunPicture> picture) {
         out.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
                 .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
@@ -87,7 +87,7 @@ final class ReportPage {
         table();
         proved();
         plots();
-        picture.ifPresent(this::timeline);
+        picture.map(RunPicture::html).ifPresent(out::append);
         setting();
         out.append("</main>\n</body>\n</html>\n");
     }
@@ -363,18 +363,6 @@ final class ReportPage {
 
     private static String estimate(SettingSummary setting, Metric metric) {
         return setting.quantile(metric, 0.5).map(it -> number(it.estimate())).orElse("");
-    }
-
-    private void timeline(String picture) {
-        out.append("<h2>One run to look at</h2>\n");
-        paragraph(
-                "The first instance, as far as there is room, "
-                        + RunPicture.caption(summary, summary.drawn().orElseThrow())
-                        + " A lane is a process, a box a round, empty if it was closed because enough was heard,"
-                        + " strongly shaded by its timeout, faintly to catch up; a line is a message of a round that arrives, and a thick"
-                        + " bar a result. Point at a box to see its heard-of set.",
-                "muted");
-        out.append(RunPicture.START).append(picture).append(RunPicture.END).append("\n");
     }
 
     private void setting() {

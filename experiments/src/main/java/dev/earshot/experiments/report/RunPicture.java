@@ -13,42 +13,54 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The picture of the run that a report {@linkplain Summary#drawn draws}. Drawing repeats the run, so the report of a
- * stored study takes the picture from the page that it replaces.
+ * The picture of one run in a report. Drawing repeats the run, so the report of a stored study takes the picture from
+ * the page that it replaces.
+ *
+ * @param run the setting and the seed, as HTML
+ * @param isMedian whether it is the run that the report {@linkplain Summary#drawn draws}
  */
 @NullMarked
-final class RunPicture {
-    static final String START = "<figure class=\"wide\" id=\"timeline\">";
-    static final String END = "</figure>";
+record RunPicture(String run, boolean isMedian, String svg) {
+    private static final String OPENING = "The first instance, as far as there is room, of ";
+    private static final String MEDIAN = "the run with the median latency";
+    private static final String OTHER = "a stored run";
+    private static final String FIGURE = "<figure class=\"wide\" id=\"timeline\">";
 
-    private RunPicture() {}
+    private static final Pattern IN_PAGE = Pattern.compile(
+            OPENING + "(?:" + MEDIAN + "|" + OTHER + ")([^<]*, seed -?[0-9]+)\\.[^<]*</p>\\s*" + FIGURE
+                    + "(.*?)</figure>",
+            Pattern.DOTALL);
 
-    /** As SVG; empty if the report draws no run, or the run cannot be repeated and the page lacks it. */
-    static Optional<String> of(Summary summary, Path page) throws IOException {
+    /** Empty if the report draws no run, or its runs cannot be repeated and the page has no picture. */
+    static Optional<RunPicture> of(Summary summary, Path page) throws IOException {
         Optional<Run> drawn = summary.drawn();
-        if (drawn.isEmpty()) {
+        Optional<String> median = drawn.map(run -> name(summary, run));
+        if (summary.settings().get(0).setting().isRunnable()) {
+            return drawn.map(run -> {
+                Setting setting = summary.experiment().settings().get(run.setting());
+                return new RunPicture(median.orElseThrow(), true, Timeline.of(setting, run.seed()));
+            });
+        } else if (!Files.isRegularFile(page)) {
             return Optional.empty();
         }
-        Setting setting = summary.experiment().settings().get(drawn.get().setting());
-        return setting.isRunnable()
-                ? Optional.of(Timeline.of(setting, drawn.get().seed()))
-                : stored(page, caption(summary, drawn.get()));
+        Matcher stored = IN_PAGE.matcher(new String(Files.readAllBytes(page), StandardCharsets.UTF_8));
+        return stored.results()
+                .findFirst()
+                .map(it -> new RunPicture(it.group(1), median.equals(Optional.of(it.group(1))), it.group(2)));
     }
 
-    /** The words that name the run. Settings may share their seeds, so the seed alone does not. */
-    static String caption(Summary summary, Run run) {
+    /** Settings may share their seeds, so the seed alone does not name a run. */
+    private static String name(Summary summary, Run run) {
         String label = Plots.label(summary.settingOf(run), summary.experiment().varied());
-        return "of the run with the median latency" + (label.isEmpty() ? "" : " of " + label) + ", seed " + run.seed()
-                + ".";
+        return Svg.escaped((label.isEmpty() ? "" : " of " + label) + ", seed " + run.seed());
     }
 
-    private static Optional<String> stored(Path page, String caption) throws IOException {
-        if (!Files.isRegularFile(page)) {
-            return Optional.empty();
-        }
-        Matcher figure = Pattern.compile(
-                        Pattern.quote(Svg.escaped(caption)) + "[^<]*</p>\\s*" + START + "(.*?)" + END, Pattern.DOTALL)
-                .matcher(new String(Files.readAllBytes(page), StandardCharsets.UTF_8));
-        return figure.find() ? Optional.of(figure.group(1)) : Optional.empty();
+    /** Its section of the page. */
+    String html() {
+        return "<h2>One run to look at</h2>\n<p class=\"muted\">" + OPENING + (isMedian ? MEDIAN : OTHER) + run
+                + ". A lane is a process, a box a round, empty if it was closed because enough was heard,"
+                + " strongly shaded by its timeout, faintly to catch up; a line is a message of a round that arrives,"
+                + " and a thick bar a result. Point at a box to see its heard-of set.</p>\n"
+                + FIGURE + svg + "</figure>\n";
     }
 }

@@ -216,11 +216,11 @@ public final class ExperimentRunner {
      * background load affects all of them alike.
      */
     private void inTurn(Progress progress) throws InterruptedException {
-        int earlier = results.count();
         Queue<Task> tasks = new PriorityQueue<>(Comparator.comparingInt(Task::repetition)
                 .thenComparingLong(task -> task.setting().seed(experiment.seed(), task.repetition()))
                 .thenComparingInt(task -> task.setting().index()));
         experiment.settings().forEach(setting -> tasks.addAll(more(setting)));
+        int earlier = total - tasks.size();
         List<Setting> real = tasks.stream()
                 .map(Task::setting)
                 .filter(setting -> setting.parameters().real() && !setting.isOnProcesses())
@@ -232,7 +232,7 @@ public final class ExperimentRunner {
         while (!tasks.isEmpty()) {
             Task task = tasks.remove();
             tasks.addAll(kept(run(task.setting(), task.repetition())));
-            progress.at(results.count(), total, earlier);
+            progress.at(total - tasks.size(), total, earlier);
         }
     }
 
@@ -240,14 +240,14 @@ public final class ExperimentRunner {
         ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
         try {
             CompletionService<Run> service = new ExecutorCompletionService<>(pool);
-            int earlier = results.count();
             int pending = 0;
             for (Setting setting : experiment.settings()) {
                 pending += submitted(more(setting), service);
             }
+            int earlier = total - pending;
             while (pending > 0) {
                 pending += submitted(kept(result(service.take())), service) - 1;
-                progress.at(results.count(), total, earlier);
+                progress.at(total - pending, total, earlier);
             }
         } finally {
             pool.shutdownNow();

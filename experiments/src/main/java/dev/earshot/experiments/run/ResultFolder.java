@@ -152,11 +152,6 @@ final class ResultFolder implements RunStore, AutoCloseable {
     }
 
     @Override
-    public synchronized int count() {
-        return runs.size();
-    }
-
-    @Override
     public synchronized void add(Run run) {
         put(run);
         try {

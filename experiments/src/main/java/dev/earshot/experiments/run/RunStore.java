@@ -9,9 +9,6 @@ interface RunStore {
     /** Whether this run is there. */
     boolean has(int setting, int repetition);
 
-    /** How many runs are there. */
-    int count();
-
     /** Keeps a run. */
     void add(Run run);
 

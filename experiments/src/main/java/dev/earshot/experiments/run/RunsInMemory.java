@@ -13,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
 final class RunsInMemory implements RunStore {
     private final Map<Integer, NavigableMap<Integer, Run>> settings = new HashMap<>();
     private final Consumer<Run> keep;
-    private int count;
 
     /** @param keep takes each run that is added to the earlier ones */
     RunsInMemory(List<Run> earlier, Consumer<Run> keep) {
@@ -26,17 +25,12 @@ final class RunsInMemory implements RunStore {
     }
 
     private void put(Run run) {
-        count += runs(run.setting()).put(run.repetition(), run) == null ? 1 : 0;
+        runs(run.setting()).put(run.repetition(), run);
     }
 
     @Override
     public boolean has(int setting, int repetition) {
         return runs(setting).containsKey(repetition);
-    }
-
-    @Override
-    public int count() {
-        return count;
     }
 
     @Override

@@ -76,6 +76,21 @@ public final class CodeIdentity {
     }
 
     /**
+     * Like {@link #of}, without any class of Earshot's runtime or of this module, so that an upgrade leaves it as it is.
+     *
+     * @hidden
+     */
+    @Internal
+    public static String withoutRuntime(Class<?> type) {
+        return computed(type, other -> !isOfJdk(other) && !isOfRuntime(other)).hash();
+    }
+
+    private static boolean isOfRuntime(Class<?> type) {
+        return type.getClassLoader() == RoundProcess.class.getClassLoader()
+                && type.getName().matches("dev\\.earshot\\.(runtime|specs)\\..*");
+    }
+
+    /**
      * The class and the author's classes that it uses: those of its jar, its superclasses, and those of folders, as the
      * modules of a build are.
      *
