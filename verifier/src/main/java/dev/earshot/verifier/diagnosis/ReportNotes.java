@@ -11,13 +11,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The notes of a report. Those on self-checks change no verdict, so a summary leaves them out.
  *
- * @param ofBugs those that say that Earshot has a bug, which every format shows
  * @param skipped why cross-checks had nothing to try; that is no note of the report, and only printed on request
  * @hidden
  */
 @Internal
 @NullMarked
-public record ReportNotes(List<String> all, Set<String> ofSelfChecks, Set<String> ofBugs, List<String> skipped) {
+public record ReportNotes(List<String> all, Set<String> ofSelfChecks, List<String> skipped) {
     /** No notes. */
     public static final ReportNotes NONE = new ReportNotes(List.of(), Set.of());
 
@@ -25,13 +24,12 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks, Set<String
     public ReportNotes {
         all = List.copyOf(all);
         ofSelfChecks = Set.copyOf(ofSelfChecks);
-        ofBugs = Set.copyOf(ofBugs);
         skipped = List.copyOf(skipped);
     }
 
     /** Notes of checks that have all run. */
     public ReportNotes(List<String> all, Set<String> ofSelfChecks) {
-        this(all, ofSelfChecks, Set.of(), List.of());
+        this(all, ofSelfChecks, List.of());
     }
 
     /** The notes that a {@link #view} stands for. Those of any other list are for authors. */
@@ -49,7 +47,6 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks, Set<String
         return new ReportNotes(
                 Stream.concat(all.stream(), more.all.stream()).toList(),
                 Stream.concat(ofSelfChecks.stream(), more.ofSelfChecks.stream()).collect(Collectors.toSet()),
-                Stream.concat(ofBugs.stream(), more.ofBugs.stream()).collect(Collectors.toSet()),
                 Stream.concat(skipped.stream(), more.skipped.stream()).toList());
     }
 
@@ -61,16 +58,6 @@ public record ReportNotes(List<String> all, Set<String> ofSelfChecks, Set<String
     /** Appends notes on self-checks. */
     public ReportNotes andSelfChecks(List<String> more) {
         return and(new ReportNotes(more, Set.copyOf(more)));
-    }
-
-    /** Appends notes on bugs of Earshot. */
-    public ReportNotes andBugs(List<String> more) {
-        return and(new ReportNotes(more, Set.of(), Set.copyOf(more), List.of()));
-    }
-
-    /** The notes on bugs of Earshot. */
-    public List<String> bugs() {
-        return all.stream().filter(ofBugs::contains).toList();
     }
 
     /** The notes that are not on self-checks. */

@@ -5,7 +5,6 @@ import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.RootCauses.Consequence;
 import java.util.List;
 
@@ -34,10 +33,6 @@ final class Annotations {
                         reports.sources().shown(place, report),
                         report.protocol() + " claims nothing",
                         ClaimAccounting.nothingClaimed(report)));
-            }
-            for (String bug : ReportNotes.of(report.notes()).bugs()) {
-                Place place = reports.sources().shown(new Place(report.className(), "", 0), report);
-                lines.append(command("error", reports.sources(), place, report.protocol() + ": a bug in Earshot", bug));
             }
             RootCauses causes = RootCauses.of(report);
             for (ClaimReport claim : causes.causes()) {

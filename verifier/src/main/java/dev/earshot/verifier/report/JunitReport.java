@@ -4,7 +4,6 @@ import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.TestSuite.Case;
 import dev.earshot.verifier.report.TestSuite.Kind;
 import dev.earshot.verifier.report.TestSuite.Problem;
@@ -30,12 +29,6 @@ final class JunitReport {
     private static TestSuite suite(Report report, Replays replays) {
         List<Case> cases = new ArrayList<>();
         unread(report).ifPresent(cases::add);
-        for (String bug : ReportNotes.of(report.notes()).bugs()) {
-            // all tests pass where the exit code is 0
-            Optional<Problem> problem = Optional.of(new Problem(Kind.ERROR, "bug_in_earshot", bug, bug))
-                    .filter(any -> report.exitCode() != 0);
-            cases.add(new Case("a note on a bug in Earshot", Duration.ZERO, problem, bug + "\n"));
-        }
         RootCauses causes = RootCauses.of(report);
         causes.claims().forEach(claim -> cases.add(test(report, causes, claim, replays)));
         return new TestSuite(report.className(), report.time(), report.environment(), cases);

@@ -1,6 +1,5 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
@@ -13,11 +12,17 @@ import java.util.Set;
 /**
  * Requires that every proved obligation has been through the bounded check. That search runs with the proofs, where its
  * counterexample overrules a proof, since it also settles most false obligations. If the code follows that
- * counterexample, the verdict is right but the proof was not, and the report says that Earshot has a bug.
+ * counterexample, the prover is at fault, and so none of its proofs stands.
  */
 final class BoundedCrossCheck implements CrossCheck {
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
+        List<String> overruled = proofs.context().scheduler.overruled().byExecution();
+        if (!overruled.isEmpty()) {
+            return new CheckResult.Contradicted(new AssertionError("a proof of \"" + overruled.get(0)
+                    + "\" was found, but the running code contradicts it, so no proof is relied on;"
+                    + " this is an error in Earshot; please report it with the algorithm"));
+        }
         Map<ProofObligation, ObligationDecision> decided = proofs.decisions().byObligation();
         int incomplete = 0;
         for (ObligationDecision decision : decided.values()) {
@@ -40,15 +45,7 @@ final class BoundedCrossCheck implements CrossCheck {
             gaps.add("the bounded check gave up, or skipped large integers, for " + incomplete + " of " + decided.size()
                     + " obligations, whose proofs stand without it");
         }
-        List<String> bugs = proofs.context().scheduler.overruled().byExecution().stream()
-                .map(BoundedCrossCheck::onOverruled)
-                .toList();
-        return CheckResult.of(gaps, ReportNotes.NONE.andBugs(bugs).andSelfChecks(gaps));
-    }
-
-    private static String onOverruled(String name) {
-        return "Earshot has a bug: it found a proof of \"" + name + "\", but the running code contradicts that proof;"
-                + " other proofs may be wrong too, so please report it with the algorithm";
+        return CheckResult.of(gaps);
     }
 
     /** How many obligations would have cost too much with the usual range of integers. */

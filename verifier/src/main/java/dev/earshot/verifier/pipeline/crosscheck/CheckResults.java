@@ -52,7 +52,6 @@ public record CheckResults(Map<RequiredCheck, CheckResult> byCheck, boolean wasC
             return new ReportNotes(
                     List.of(),
                     Set.of(),
-                    Set.of(),
                     List.of("the cross-check \"" + name + "\" left something out: " + partial.reason()));
         }
         return result.notes();

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -15,17 +16,14 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.pipeline.proof.PlantedProofs;
-import dev.earshot.verifier.report.Format;
-import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A wrong proof that the running code contradicts changes no verdict, and every report says that Earshot has a bug. */
+/** A wrong proof that the running code contradicts is a fault of Earshot, which leaves no proof standing. */
 class OverruledProofTest {
     private static final String CLAIM = "planted";
     private static final Options OPTIONS = ToyBudget.options(10);
@@ -66,20 +64,16 @@ class OverruledProofTest {
     private static final Specification<Echo> TRUE_BUT_NOT_INDUCTIVE =
             spec -> spec.invariant(CLAIM, g -> g.forAll(p -> p.copied == 0));
 
-    private static Report verified(Specification<Echo> claims, boolean hasWrongProofs) {
-        Protocol<Echo> protocol = Protocol.of(Echo::new, claims);
+    private static ProofStore withWrongProofs(Specification<Echo> claims) {
         ProofStore store = ProofStore.inMemory();
-        if (hasWrongProofs) {
-            PlantedProofs.store(protocol, CLAIM, OPTIONS, store);
-        }
-        return new Verifier(OPTIONS, Progress.none(), Reader.create(), store)
-                .inferring(false)
-                .verify(protocol);
+        PlantedProofs.store(Protocol.of(Echo::new, claims), CLAIM, OPTIONS, store);
+        return store;
     }
 
-    private static String bugWith(String name) {
-        return "Earshot has a bug: it found a proof of \"" + name + "\", but the running code contradicts that proof;"
-                + " other proofs may be wrong too, so please report it with the algorithm";
+    private static Report verified(Specification<Echo> claims, ProofStore store) {
+        return new Verifier(OPTIONS, Progress.none(), Reader.create(), store)
+                .inferring(false)
+                .verify(Protocol.of(Echo::new, claims));
     }
 
     private static Verdict verdict(Report report) {
@@ -91,38 +85,39 @@ class OverruledProofTest {
     }
 
     @Test
-    void every_format_says_that_a_step_has_overruled_a_proof() {
-        Report report = verified(TRUE_BUT_NOT_INDUCTIVE, true);
+    void a_step_that_overrules_a_proof_ends_the_verification_and_the_next_one_from_its_store() {
+        ProofStore store = withWrongProofs(TRUE_BUT_NOT_INDUCTIVE);
 
-        assertThat(verdict(report)).isInstanceOf(Verdict.NotInductive.class);
-        assertThat(ReportNotes.of(report.notes()).bugs()).containsExactly(bugWith("Listen keeps: planted"));
-        Reports reports = Reports.of(List.of(report));
-        assertThat(Format.values())
-                .allSatisfy(format -> assertThat(reports.render(format)).contains("Earshot has a bug"));
-        assertThat(List.of(reports.summary(), reports.annotations()))
-                .allSatisfy(text -> assertThat(text).contains("Earshot has a bug"));
+        for (int verification = 0; verification < 2; verification++) {
+            assertThatThrownBy(() -> verified(TRUE_BUT_NOT_INDUCTIVE, store))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessage("a proof of \"Listen keeps: planted\" was found, but the running code contradicts it,"
+                            + " so no proof is relied on; this is an error in Earshot; please report it with the"
+                            + " algorithm");
+        }
     }
 
     @Tag("medium")
     @Test
-    void a_false_invariant_that_had_a_proof_is_not_left_out_silently() {
-        Report report = verified(
-                spec -> {
-                    spec.invariant(CLAIM, g -> g.forAll(p -> p.heard == 0));
-                    spec.property("never copied", g -> g.forAll(p -> p.copied == 0));
-                },
-                true);
+    void so_does_a_run_that_breaks_an_invariant_which_had_a_proof() {
+        Specification<Echo> claims = spec -> {
+            spec.invariant(CLAIM, g -> g.forAll(p -> p.heard == 0));
+            spec.property("never set", g -> g.forAll(p -> p.never == 0));
+        };
+        ProofStore store = withWrongProofs(claims);
 
-        assertThat(verdict(report)).isInstanceOf(Verdict.Refuted.class);
-        assertThat(ReportNotes.of(report.notes()).bugs()).contains(bugWith(CLAIM));
+        for (int verification = 0; verification < 2; verification++) {
+            assertThatThrownBy(() -> verified(claims, store))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("planted\" was found, but the running code contradicts it");
+        }
     }
 
     @Tag("medium")
     @Test
     void a_counterexample_to_what_had_no_proof_is_no_bug() {
-        Report report = verified(TRUE_BUT_NOT_INDUCTIVE, false);
+        Report report = verified(TRUE_BUT_NOT_INDUCTIVE, ProofStore.inMemory());
 
         assertThat(verdict(report)).isInstanceOf(Verdict.NotInductive.class);
-        assertThat(report.notes()).noneMatch(note -> note.contains("bug"));
     }
 }
