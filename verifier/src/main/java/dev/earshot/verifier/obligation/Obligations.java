@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The obligations of an algorithm. If all are valid, then in every run whose heard-of sets satisfy the assumptions
@@ -55,7 +54,7 @@ public final class Obligations {
     public static final String GIVEN_SETS = "the heard-of sets given at ";
 
     /** The smallest groups for which an assumption may be possible, tried in order. */
-    private static final int LARGEST_SMALLEST_GROUP = 4;
+    static final int LARGEST_SMALLEST_GROUP = 4;
 
     private final RoundSystem system;
     private final Premises premises;
@@ -277,6 +276,7 @@ public final class Obligations {
                     (p, q) -> Terms.or(
                             links.stream().map(link -> link.apply(p, q)).toList()));
         }
+        // ProofObligation.smallestGroup relies on this order
         for (int least = 1; least <= LARGEST_SMALLEST_GROUP; least++) {
             for (Map.Entry<String, BinaryOperator<Term>> heard : tried.entrySet()) {
                 Term goal = Rewriting.replace(
@@ -285,7 +285,7 @@ public final class Obligations {
                                 ? heard.getValue().apply(arguments.get(0), arguments.get(1))
                                 : Terms.apply(function, arguments));
                 List<Labelled> with = new ArrayList<>(given);
-                with.add(atLeast(least));
+                with.add(new Labelled("n >= " + least, Terms.ge(Terms.n(), Terms.integer(least))));
                 alternatives.add(premises.sequent(name, with, heard.getKey() + ", n >= " + least, goal));
             }
         }
@@ -293,18 +293,6 @@ public final class Obligations {
         together.addAll(premises.arrivals(round));
         together.add(new Labelled(name, condition));
         add(Kind.POSSIBLE, claim, name, stated.get(0).where(), round, alternatives, together);
-    }
-
-    private static Labelled atLeast(int least) {
-        return new Labelled("n >= " + least, Terms.ge(Terms.n(), Terms.integer(least)));
-    }
-
-    /** The smallest group that a sequent about the possibility of a condition speaks of; 1 for any other sequent. */
-    public static int smallestGroup(Sequent sequent) {
-        return IntStream.rangeClosed(1, LARGEST_SMALLEST_GROUP)
-                .filter(least -> sequent.hypotheses().contains(atLeast(least)))
-                .max()
-                .orElse(1);
     }
 
     /** When p must hear of q, by each conjunct about all p and q that asks nothing else of heard-of sets. */

@@ -7,6 +7,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,6 +52,20 @@ public record ProofObligation(
             case KEPT, DEFINED, IN_RANGE, FOLLOWS, STEP, LINK -> true;
             case INITIAL, ENFORCED, POSSIBLE -> false;
         };
+    }
+
+    /**
+     * The smallest group that a proof of the alternative with this index covers. That is 1 unless the obligation is that a condition is
+     * possible, whose alternatives try the same heard-of sets for {@code n >= 1}, then for {@code n >= 2}, and so on.
+     */
+    public int smallestGroup(int alternative) {
+        Objects.checkIndex(alternative, alternatives.size());
+        return kind == Kind.POSSIBLE ? 1 + alternative * Obligations.LARGEST_SMALLEST_GROUP / alternatives.size() : 1;
+    }
+
+    /** The smallest group that a proof of this sequent covers, which is an alternative or a composed form. */
+    public int smallestGroup(Sequent shown) {
+        return kind == Kind.POSSIBLE ? smallestGroup(alternatives.indexOf(shown)) : 1;
     }
 
     /** Copies the lists. */

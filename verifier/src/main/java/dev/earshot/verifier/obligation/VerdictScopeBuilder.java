@@ -89,15 +89,15 @@ public final class VerdictScopeBuilder {
      * The scope of the verdict that an assumption is possible, and follows from what is enforced.
      *
      * @param own the sequents of its own obligations
+     * @param least the smallest group that is known to satisfy it
      */
-    public VerdictScope ofAssumption(List<Sequent> own) {
+    public VerdictScope ofAssumption(List<Sequent> own, int least) {
         Set<Labelled> had = hypotheses(own);
         List<Premise> all = new ArrayList<>(everywhere());
         all.addAll(named(Kind.ASSUMPTION, among(had, system.assumptions())));
         system.enforced()
                 .filter(enforced -> had.stream().anyMatch(each -> each.label().equals(enforced.name())))
                 .ifPresent(enforced -> all.add(new Premise(Kind.ENFORCED, enforced.name())));
-        int least = own.stream().mapToInt(Obligations::smallestGroup).max().orElse(1);
         if (least > 1) {
             all.add(new Premise(Kind.GROUP_SIZE, "n >= " + least));
         }

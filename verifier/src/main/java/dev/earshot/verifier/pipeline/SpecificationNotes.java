@@ -3,8 +3,6 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.RoundSystem;
@@ -75,8 +73,7 @@ final class SpecificationNotes {
         decisions
                 .byObligation()
                 .forEach((obligation, decision) -> decision.shown()
-                        .filter(how ->
-                                obligation.kind() == Obligation.Kind.POSSIBLE && Obligations.smallestGroup(how) > 1)
+                        .filter(how -> obligation.smallestGroup(how) > 1)
                         .ifPresent(how ->
                                 notes.add("\"" + obligation.name() + "\" is known to be satisfiable only for some n: "
                                         + how.goal().label())));

@@ -195,7 +195,8 @@ final class VerdictDerivation {
 
     private ClaimReport report(GuidedClaim claim, Kind kind) {
         List<Sequent> own = sequents(claim.name());
-        VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
+        VerdictScope scope =
+                kind == Kind.ASSUMPTION ? scopes.ofAssumption(own, smallestGroup(claim.name())) : scopes.ofRuns(own);
         return report(claim.name(), kind, ApiTypeFactory.place(className, claim.where()), scope);
     }
 
@@ -216,6 +217,13 @@ final class VerdictDerivation {
             case REACHABLE -> Kind.REACHABLE;
             case CONSTRAINT, ASSUMPTION, CONDITION, REACHED -> throw new AssertionError(kind + " is not claimed");
         };
+    }
+
+    private int smallestGroup(String claim) {
+        return decided.entrySet().stream()
+                .filter(it -> it.getKey().claim().equals(claim))
+                .flatMap(it -> it.getValue().shown().stream().map(it.getKey()::smallestGroup))
+                .reduce(1, Math::max);
     }
 
     /** For each obligation of the claim, the sequent that was proved, or else the first; and its composed form. */

@@ -116,7 +116,7 @@ final class AliveCountInvariants {
 
     private static boolean isProved(ProofObligation obligation, Function<Sequent, Outcome> attempt) {
         return obligation.alternatives().stream()
-                .filter(sequent -> Obligations.smallestGroup(sequent) == 1)
+                .filter(sequent -> obligation.smallestGroup(sequent) == 1)
                 .anyMatch(sequent -> attempt.apply(sequent) instanceof Outcome.Proved);
     }
 }

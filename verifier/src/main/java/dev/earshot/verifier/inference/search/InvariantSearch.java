@@ -18,7 +18,6 @@ import dev.earshot.verifier.inference.groups.SmallGroup;
 import dev.earshot.verifier.inference.groups.WeightedGroups;
 import dev.earshot.verifier.obligation.ComposedObligation;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Prover;
@@ -452,7 +451,7 @@ public final class InvariantSearch {
             return true;
         }
         boolean isClosed = wanted.ways().stream()
-                .filter(way -> Obligations.smallestGroup(way.single.sequent()) == 1)
+                .filter(way -> obligation.smallestGroup(wanted.ways().indexOf(way)) == 1)
                 .anyMatch(way -> graph.close(goals.compose(way), obligation));
         if (isClosed) {
             closed.add(obligation.name());

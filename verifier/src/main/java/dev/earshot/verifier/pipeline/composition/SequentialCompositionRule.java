@@ -202,7 +202,13 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isOwn(String name) {
-        return name.startsWith(inherited.name(""));
+        Spec<P> own = inherited.stated();
+        return Stream.of(
+                        own.assumptions().stream().map(Spec.Assumption::name),
+                        own.claims().stream().map(Claim::name),
+                        own.terminations().stream().map(GoodPhases::name))
+                .flatMap(names -> names)
+                .anyMatch(name::equals);
     }
 
     private static boolean speaksOfAlive(GuidedClaim claim) {

@@ -11,6 +11,8 @@ import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores short proofs under their goals, with the premises that they need. A goal that follows from some premises follows
@@ -67,9 +69,11 @@ final class ProofsByPremises {
         }
         Sequent whole = form.sequent();
         Set<String> core = prover.core(proof.certificate());
-        Set<String> stated = session.model().stated();
+        Set<String> stated = session.model().stated().stream()
+                .flatMap(name -> Stream.of(name, name + ", after"))
+                .collect(Collectors.toSet());
         List<Labelled> used = whole.hypotheses().stream()
-                .filter(each -> core.contains(each.label()) || stated.stream().noneMatch(each.label()::startsWith))
+                .filter(each -> core.contains(each.label()) || !stated.contains(each.label()))
                 .toList();
         Sequent narrow = new Sequent(whole.name(), used, whole.goal());
         if (used.size() < whole.hypotheses().size()
