@@ -44,6 +44,11 @@ final class Inbox {
         return messages.has(process) || silentCount > 0 && silent.get(process);
     }
 
+    /** The slots behind the {@link #mailbox}. */
+    Incoming<Object> messages() {
+        return messages;
+    }
+
     /** What an algorithm sees. */
     Mailbox<Object> mailbox() {
         return messages.mailbox();

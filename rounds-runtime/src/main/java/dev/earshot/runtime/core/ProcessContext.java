@@ -26,6 +26,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.MessageTypes;
+import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 
@@ -41,6 +42,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final RoundPolicy policy;
     final Coordinators coordinators;
     final MessageTypes types;
+    final OrderedUpdates<P> updates;
     final Timeouts timeouts;
     /** Whether the policy may be asked about timers that have not run out. A user's policy may count the questions. */
     final boolean mayProbePolicy;
@@ -105,6 +107,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.policy = policy;
         this.coordinators = script == null ? noted(turns(n)) : script.coordinators();
         this.types = new MessageTypes(protocol);
+        this.updates = new OrderedUpdates<>(protocol);
         this.timeouts = timeouts(policy.timeouts(), site, protocol.rounds().size());
         this.enforced = protocol.spec().enforced().map(Spec.Enforced::claim).orElse(null);
         this.pristine = protocol.make();

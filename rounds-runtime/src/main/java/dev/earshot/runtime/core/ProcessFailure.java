@@ -4,6 +4,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.LinkageErrorAdvice;
 import dev.earshot.specs.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.types.TotalOrderCheck;
 import java.util.Optional;
 
 /**
@@ -76,6 +77,10 @@ public final class ProcessFailure extends RuntimeException {
     }
 
     static ProcessFailure of(ProcessContext<?> context, String operation, int round, Throwable cause) {
+        if (cause instanceof TotalOrderCheck.Unordered) {
+            String where = context.self + " of " + context.protocol.name() + " in round " + (round + 1);
+            return new ProcessFailure("at " + where + ", " + cause.getMessage(), "", cause);
+        }
         return ofAlgorithm(
                 context.protocol.name() + "." + context.protocol.roundName(round) + "." + operation + " of "
                         + context.self

@@ -264,7 +264,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     void begin(Object input) {
         run();
         running = INIT;
-        host.init(input);
+        context.updates.init(host, input);
         running = NONE;
         effects.started();
         effects.persist(0);
@@ -885,7 +885,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void close(Cause cause) {
         int round = current;
         running = UPDATE;
-        host.update(inbox.mailbox());
+        context.updates.update(host, kind, inbox.messages());
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;

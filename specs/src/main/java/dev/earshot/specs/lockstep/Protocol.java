@@ -90,6 +90,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private volatile int lastAllowed;
     /** Made on first use; a race only makes it twice. */
     private volatile MessageTypes.Resolved messages;
+
+    private volatile List<GenericValues> genericValues;
     /** Read on first use; a race only reads them twice. */
     private volatile ProcessConstants constants;
 
@@ -601,6 +603,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             messages = new MessageTypes.Resolved(this);
         }
         return messages;
+    }
+
+    /** Where each round has values of type variables; a race only finds them twice. */
+    List<GenericValues> genericValues() {
+        if (genericValues == null) {
+            genericValues = GenericValues.byRound(this);
+        }
+        return genericValues;
     }
 
     /**

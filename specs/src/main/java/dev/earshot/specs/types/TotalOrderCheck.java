@@ -1,15 +1,21 @@
 package dev.earshot.specs.types;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
 import java.lang.reflect.Array;
 import java.lang.reflect.TypeVariable;
+import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +23,32 @@ import org.jspecify.annotations.Nullable;
  * consistently with {@code equals}.
  */
 public final class TotalOrderCheck {
+    /** Says that values break the assumption. No code of the algorithm has thrown it. */
+    public static final class Unordered extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        private Unordered(String message) {
+            super(message);
+        }
+    }
+
     /** Each value is compared with so many of those that follow it in sorted order. */
     private static final int NEIGHBOURS = 32;
+
+    private static final Set<Class<?>> ORDERED = Set.of(
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigInteger.class,
+            String.class,
+            UUID.class,
+            Instant.class,
+            Pid.class);
 
     /** The input type as each generic class of the algorithm sees it; a subclass may rely on the proof of its parent. */
     private final List<ValueType> views = new ArrayList<>();
@@ -34,12 +64,14 @@ public final class TotalOrderCheck {
     }
 
     private static boolean isOrdered(ValueType type) {
-        if (type.kind() != ValueKind.VARIABLE) {
-            return false;
-        }
-        for (var bound : type.variable().getBounds()) {
+        return type.kind() == ValueKind.VARIABLE && isComparable(type.variable());
+    }
+
+    /** Whether this is a type variable of a process class that is declared {@code Comparable}. */
+    public static boolean isComparable(TypeVariable<?> variable) {
+        for (var bound : variable.getBounds()) {
             if (Comparable.class.isAssignableFrom(ValueType.of(bound).raw())) {
-                return type.variable().getGenericDeclaration() instanceof Class<?> owner
+                return variable.getGenericDeclaration() instanceof Class<?> owner
                         && RoundProcess.class.isAssignableFrom(owner);
             }
         }
@@ -52,34 +84,41 @@ public final class TotalOrderCheck {
      * @throws IllegalArgumentException naming two such values
      */
     public void require(List<?> inputs) {
-        if (views.isEmpty() || inputs.stream().allMatch(TotalOrderCheck::isKnownToBeOrdered)) {
+        if (views.isEmpty() || inputs.stream().allMatch(it -> it == null || isKnownToBeOrdered(it.getClass()))) {
             return;
         }
         Map<TypeVariable<?>, List<Object>> values = new LinkedHashMap<>();
-        views.forEach(view -> inputs.forEach(input -> collect(view, input, values)));
+        BiConsumer<TypeVariable<?>, Object> found = (variable, value) -> {
+            if (isComparable(variable)) {
+                values.computeIfAbsent(variable, any -> new ArrayList<>()).add(value);
+            }
+        };
+        views.forEach(view -> inputs.forEach(input -> collect(view, input, found)));
         values.forEach((variable, all) -> fault(all).ifPresent(fault -> {
-            throw new IllegalArgumentException("the inputs hold values of " + variable.getName() + " of which " + fault
-                    + "; proofs assume a total order that is consistent with equals, so the claims do not"
-                    + " cover such runs: normalise the values, or use a type whose compareTo is 0 exactly for"
-                    + " equal ones");
+            throw refusal("the inputs", variable, fault);
         }));
     }
 
-    private static boolean isKnownToBeOrdered(@Nullable Object value) {
-        return value == null || value instanceof Integer || value instanceof Long || value instanceof String;
+    /** The error for a {@link #fault} of the values that these holders have. */
+    public static IllegalArgumentException refusal(String holders, TypeVariable<?> variable, String fault) {
+        return new Unordered(holders + " hold values of " + variable.getName() + " of which " + fault
+                + "; proofs assume a total order that is consistent with equals, so the claims do not"
+                + " cover such runs: normalise the values, or use a type whose compareTo is 0 exactly for"
+                + " equal ones");
     }
 
-    private static void collect(ValueType type, @Nullable Object value, Map<TypeVariable<?>, List<Object>> values) {
+    /** Whether the natural order of this class is total, and consistent with {@code equals}. */
+    public static boolean isKnownToBeOrdered(Class<?> type) {
+        return ORDERED.contains(type) || Enum.class.isAssignableFrom(type);
+    }
+
+    /** Gives each part of the value that is declared as a type variable, with that variable. */
+    public static void collect(ValueType type, @Nullable Object value, BiConsumer<TypeVariable<?>, Object> values) {
         if (value == null || !type.raw().isInstance(value)) {
             return;
         }
         switch (type.kind()) {
-            case VARIABLE -> {
-                if (isOrdered(type)) {
-                    values.computeIfAbsent(type.variable(), any -> new ArrayList<>())
-                            .add(value);
-                }
-            }
+            case VARIABLE -> values.accept(type.variable(), value);
             case OPTIONAL -> ((Optional<?>) value).ifPresent(it -> collect(type.content(), it, values));
             case PID_MAP -> ((PidMap<?>) value).values().forEach(it -> collect(type.content(), it, values));
             case LIST, SET, COLLECTION -> ((Collection<?>) value).forEach(it -> collect(type.content(), it, values));
@@ -108,9 +147,16 @@ public final class TotalOrderCheck {
     }
 
     /** What is wrong with the order of these values, as a clause. */
-    private static Optional<String> fault(List<Object> values) {
-        List<Object> sorted = new ArrayList<>(values);
+    public static Optional<String> fault(List<Object> values) {
         try {
+            Map<Object, Object> distinct = new LinkedHashMap<>();
+            for (Object value : values) {
+                Object equal = distinct.putIfAbsent(value, value);
+                if (equal != null && compare(equal, value) != 0) {
+                    return Optional.of(equal + " and " + value + " are equal, but not by compareTo");
+                }
+            }
+            List<Object> sorted = new ArrayList<>(distinct.keySet());
             sorted.sort(TotalOrderCheck::compare);
             for (int i = 0; i < sorted.size(); i++) {
                 for (int j = i; j < Math.min(sorted.size(), i + NEIGHBOURS + 1); j++) {
