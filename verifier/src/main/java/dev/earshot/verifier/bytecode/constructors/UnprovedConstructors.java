@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the public constructors and factory methods that the proof of a class does not cover. That proof is about the
- * constructor for the parameters, so it also covers those that only pass on to that one.
+ * Finds the public constructors, factory methods and setters that the proof of a class does not cover. That proof is
+ * about the constructor for the parameters, so it also covers those that only pass on to that one.
  */
 public final class UnprovedConstructors {
     private UnprovedConstructors() {}
@@ -20,17 +20,22 @@ public final class UnprovedConstructors {
     /** A message for each that is not {@linkplain UnprovedConstructor excepted}, with what to do about it. */
     public static List<String> of(Class<?> type) {
         Makers makers;
+        List<Method> setters;
         try {
-            makers = new Makers(type, new ClassFiles());
-        } catch (LinkageError e) {
+            ClassFiles files = new ClassFiles();
+            makers = new Makers(type, files);
+            setters = new Setters(type, files).all();
+        } catch (LinkageError | Unreadable e) {
             return List.of("the constructors of " + type.getName() + " cannot be listed, so one may have no proof: " + e
                     + "; put all that its methods name on the class path");
         }
         return makers.standard().stream()
-                .flatMap(standard -> makers.all().stream()
-                        .filter(it -> Modifier.isPublic(it.getModifiers())
-                                && !it.isAnnotationPresent(UnprovedConstructor.class)
-                                && !isCovered(it, makers))
+                .flatMap(standard -> Stream.concat(
+                                makers.all().stream()
+                                        .filter(it -> Modifier.isPublic(it.getModifiers()) && !isCovered(it, makers)),
+                                setters.stream())
+                        .distinct()
+                        .filter(it -> !it.isAnnotationPresent(UnprovedConstructor.class))
                         .map(it -> message(it, standard)))
                 .toList();
     }

@@ -2,10 +2,65 @@ package dev.earshot.verifier.bytecode.constructors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnprovedConstructorsTest {
+    /** Its public methods assign fields, some of them for the algorithm itself. */
+    abstract static class Settable extends DecidingProcess<Integer, Integer> {
+        boolean eager;
+        int x;
+
+        public void setEager(boolean eager) {
+            this.eager = eager;
+        }
+
+        public void adopt(int value) {
+            x = value;
+        }
+
+        @Override
+        public void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Adopt());
+        }
+
+        final class Adopt extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                adopt(eager ? 0 : in.size());
+            }
+        }
+    }
+
+    static final class Tuned extends Settable {
+        public boolean isEager() {
+            return eager;
+        }
+
+        public void hurry() {
+            setEager(true);
+        }
+
+        @UnprovedConstructor("only for experiments")
+        public void slowDown() {
+            eager = false;
+        }
+    }
+
     private static List<String> found(Class<?> type) {
         return UnprovedConstructors.of(type).stream()
                 .map(message -> message.substring("no proof covers the public ".length(), message.indexOf(':')))
@@ -19,6 +74,11 @@ class UnprovedConstructorsTest {
                         + " TwoModes(), and this one may make a process that breaks them. To cover it, turn what it sets"
                         + " into int fields with @Parameter, or make it protected and give each variant a subclass. To"
                         + " except it, mark it @UnprovedConstructor(\"the reason\"), which needs no import");
+    }
+
+    @Test
+    void so_is_a_public_method_that_assigns_a_field_unless_the_algorithm_calls_it() {
+        assertThat(found(Tuned.class)).containsExactly("method Settable.setEager(boolean)", "method Tuned.hurry()");
     }
 
     @Test
