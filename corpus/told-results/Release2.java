@@ -21,6 +21,7 @@ public final class Release2 extends DecidingProcess<Boolean, Boolean> {
             s.step("no commit after a release", (a, b) -> a.forAll(p -> !p.released || p.decided() || !b.at(p).decided()));
             s.property("agreement", Consensus.agreement());
             s.step("irrevocability", Consensus.irrevocability());
+            s.allowTelling("no commit after a release");
         }
     }
 }

@@ -10,6 +10,7 @@ public final class Smooth extends Sequence<Integer, Integer, Smooth.Least, Smoot
         @Override public void specify(Spec<Smooth> s) {
             s.property("agreement", Consensus.agreement());
             s.step("irrevocability", Consensus.irrevocability());
+            s.allowTelling("Rule: a new decision was held");
         }
     }
     public static final class Least extends DecidingProcess<Integer, Integer> {

@@ -26,6 +26,7 @@ public final class Three extends DecidingProcess<Integer, Integer> {
             s.step("irrevocability", Consensus.irrevocability());
             s.step("the first exchange decides nothing", (a, b) -> a.phase() > 0 || a.forAll(p -> p.decided() == b.at(p).decided())).in(Align.class);
             s.step("the first round decides nothing", (a, b) -> a.round() > 0 || a.forAll(p -> p.decided() == b.at(p).decided()));
+            s.allowTelling("the first exchange decides nothing", "the first round decides nothing");
         }
     }
 }

@@ -201,6 +201,7 @@ public final class EnhancedThreePhaseCommit extends CoordinatedProcess<Boolean, 
                             && 2 * g.count(q -> q.lastElected >= p.lastAttempt) > g.n()
                             && g.forAll(q -> p.decided() || q.decided() || p.lastAttempt != q.lastAttempt || p.state == q.state)))
                     .after(Report.class);
+            spec.allowTelling("an attempt was elected by a quorum, and goes one way");
         }
 
         static boolean favoursCommit(EnhancedThreePhaseCommit p) {

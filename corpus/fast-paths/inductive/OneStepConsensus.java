@@ -139,6 +139,7 @@ public final class OneStepConsensus extends CoordinatedProcess<Integer, Integer>
             spec.invariant("vote is est", g -> g.forAll(p -> p.vote == null || g.exists(q -> p.vote.equals(q.est)))).after(Collect.class);
             spec.invariant("vote safe", g -> g.forAll(p -> p.vote == null || g.forAll(q -> !q.decided() || p.vote.equals(q.decision())))).after(Collect.class);
             spec.invariant("top", g -> g.forAll(p -> p.ts <= g.phase() && (p.ts < g.phase() || p.est != null && g.forAll(q -> (q.ts < g.phase() || p.est.equals(q.est)) && (!q.decided() || p.est.equals(q.decision())))))).after(Impose.class);
+            spec.allowTelling("top");
         }
     }
 }

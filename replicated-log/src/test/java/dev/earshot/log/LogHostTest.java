@@ -8,7 +8,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.log.data.LogBatch;
+import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.protocols.consensus.LastVoting;
+import dev.earshot.protocols.consensus.OneThirdRule;
 import dev.earshot.protocols.consensus.UniformVoting;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
@@ -239,6 +242,23 @@ class LogHostTest {
 
     private static void assertRefused(ThrowingCallable call, String message) {
         assertThatThrownBy(call).isInstanceOf(RefusedException.class).hasMessage(message);
+    }
+
+    @Test
+    void an_algorithm_whose_results_are_not_told_is_refused() {
+        Protocol<OneThirdRule<LogBatch>> own = Protocol.of(OneThirdRule<LogBatch>::new);
+        Protocol<?> harmed = own.withOwnClaims(spec -> {
+            spec.include(own.spec(), name -> true);
+            spec.step(
+                    "only who hears many decides",
+                    (before, after) -> before.forAll(
+                            p -> p.decided() || !after.at(p).decided() || 2 * before.heardCount(p) > before.n()));
+        });
+
+        assertThatThrownBy(() -> SlotProtocol.of(harmed))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageEndingWith(
+                        "its claims do not allow for that; add spec.allowTelling() to them, and verify it");
     }
 
     @Test

@@ -220,9 +220,10 @@ public final class Spec<P> {
      * result too. This also claims {@link Consensus#agreement()} and {@link Consensus#irrevocability()}, unless both are
      * stated already. State it after the claims.
      *
-     * <p>Without this statement and {@link #forbidTelling}, results are told if those two claims are stated, and a few
-     * fixed runs show no claim that a told result breaks. Results are never told among liars who may change between
-     * rounds.
+     * <p>Without this statement and {@link #forbidTelling}, results are told if they are the decisions of a
+     * {@link DecidingProcess}, those two claims are stated, and a few fixed runs show no claim that a told result breaks.
+     * A told result bypasses an {@code output()} of your own, with its conditions and its fields, so that needs this
+     * statement. Results are never told among liars who may change between rounds.
      *
      * <pre>{@code
      * spec.invariant("a decision is held", g -> g.forAll(p -> !p.decided() || p.decided(p.x)));

@@ -93,6 +93,7 @@ public final class FloodSet<V> extends DecidingProcess<V, PidMap<Optional<V>>> {
             spec.termination("all decide in round f + 1")
                     .from("f rounds are over", g -> g.forAll(p -> g.round() == p.f))
                     .then("all have decided", Consensus.allDecided());
+            spec.allowTelling("a decision comes after round f + 1, and is what is known");
         }
     }
 }

@@ -168,6 +168,7 @@ public final class ThreePhaseCommit extends CoordinatedProcess<Vote, Outcome> {
                     .then("it still has", ThreePhaseCommit::plans)
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have decided", Consensus.allDecided());
+            spec.allowTelling("who plans to commit knows that all vote yes and nobody has aborted");
         }
     }
 

@@ -80,6 +80,7 @@ public final class ConsensusCommit extends Sequence<Boolean, Boolean, ConsensusC
                     g -> g.forAll(p -> p.output().orElse(true)) || g.exists(p -> !p.first().yes || p.first().missed));
             spec.reachable("one decides before another", Consensus.someDecided());
             Sequence.termination(spec, "all decide in a good phase", Consensus.allDecided());
+            spec.allowTelling("an abort needs a no or a missed vote");
         }
     }
 }

@@ -103,6 +103,10 @@ public final class SlotProtocol {
                 protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS && !protocol.isAltered(),
                 "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
                         + " use a variant of LastVoting or OneThirdRule");
+        checked.require(
+                protocol.telling().isOn(),
+                "the members of a log tell each other what slots have decided, and its claims do not allow for that;"
+                        + " add spec.allowTelling() to them, and verify it");
         checked.codecs();
         return IntStream.rangeClosed(3, LogLimits.MEMBERS)
                 .filter(n -> checked.refuses(n).isEmpty())

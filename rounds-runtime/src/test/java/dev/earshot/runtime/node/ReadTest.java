@@ -234,6 +234,7 @@ class ReadTest {
         Protocol<Dictated> protocol = Protocol.of(Dictated::new, spec -> {
             spec.property("agreement", Consensus.agreement());
             spec.step("irrevocability", Consensus.irrevocability());
+            spec.allowTelling();
         });
         group.blueprint = new GroupDefinition<>("test", 3, 1, protocol, Integer.class, false);
         group.start(0, 1, 2);

@@ -78,6 +78,7 @@ class ReplacedDiskTest {
             Protocol.of(Bulky::new, spec -> {
                 spec.property("agreement", Consensus.agreement());
                 spec.step("irrevocability", Consensus.irrevocability());
+                spec.allowTelling();
             }),
             Integer.class,
             false);

@@ -19,9 +19,9 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The current state of a run of the {@link TellingProbe}, as the probe judges it. From the first state in which some
- * process has an output, a told process takes the fields that hold the output from that process.
+ * process has an output, a told process takes the decision of that process.
  *
- * <p>That is not {@linkplain ToldResults what a told result means}, and no verdict rests on it. It only chooses the
+ * <p>The claims are judged by {@link ToldResults}, and no verdict rests on this class. It only chooses the
  * default, which must stay the same for every class: otherwise an upgrade would change what a deployed program does.
  *
  * @param <P> the processes
@@ -118,32 +118,13 @@ final class ProbedState<P extends RoundProcess<?, ?>> {
         }
         Object[] own = protocol.fields().values(process);
         Object[] values = protocol.fields().values(teller);
-        // an output that depends on who has it may appear only at the teller
-        ProcessHost<P> owner = Content.differ(result, output(host, values)) ? copy(teller, teller.round()) : host;
         for (int field = 0; field < values.length; field++) {
             Object[] kept = values.clone();
             kept[field] = own[field];
-            values = Content.differ(result, output(owner, kept)) ? values : kept;
+            values = Content.differ(result, output(host, kept)) ? values : kept;
         }
-        Object[] computed = withoutInitialValues(values, own, teller);
-        Optional<?> shown = output(owner, computed);
-        boolean takesInitial = (shown.isPresent() && Content.differ(result, shown))
-                || output(copy(run.initial().at(teller), 0)).isPresent();
-        protocol.fields().restore(host.process(), takesInitial ? values : computed);
+        protocol.fields().restore(host.process(), values);
         return host.process();
-    }
-
-    /**
-     * What the teller has had since {@code init}, such as its role, is no part of the result, even if its output depends on
-     * that. The exceptions are the value itself, and an output that {@code init} has made.
-     */
-    private Object[] withoutInitialValues(Object[] values, Object[] own, P teller) {
-        Object[] initial = protocol.fields().values(run.initial().at(teller));
-        Object[] computed = values.clone();
-        for (int field = 0; field < values.length; field++) {
-            computed[field] = Content.same(values[field], initial[field]) ? own[field] : values[field];
-        }
-        return computed;
     }
 
     private ProcessHost<P> copy(P process, int round) {

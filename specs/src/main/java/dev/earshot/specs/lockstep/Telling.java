@@ -1,5 +1,6 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.PairClaim;
@@ -36,7 +37,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The author has not forbidden it.
  *   <li>Outputs are claimed to agree, and to be irrevocable.
  *   <li>No message is altered, or the assumptions bound the liars of a whole run.
- *   <li>The author has allowed it, or else {@link TellingProbe} finds no claim that a told result breaks.
+ *   <li>The author has allowed it. Or else the result is the decision of a {@link DecidingProcess}, and
+ *       {@link TellingProbe} finds no claim that a told result breaks. An {@code output()} of the author's may have
+ *       conditions and fields, which a told result would bypass unseen by any claim.
  * </ol>
  *
  * <p>The probe only chooses a default, and is not trusted: where results {@linkplain #mayHappen may be told}, every
@@ -84,7 +87,8 @@ public final class Telling<P extends RoundProcess<?, ?>> {
                 .flatMap(assumption -> lastingLiars(assumption).stream())
                 .toList();
         this.isStated = spec.telling().isPresent();
-        this.isPossible = !isForbidden() && spec.agreesOnOutput() && areLiarsBounded();
+        boolean isMeant = isStated ? !isForbidden() : !hasOwnOutput();
+        this.isPossible = isMeant && spec.agreesOnOutput() && areLiarsBounded();
     }
 
     /** The number of liars, if the assumption keeps them the same in all rounds. */
@@ -135,6 +139,11 @@ public final class Telling<P extends RoundProcess<?, ?>> {
             holder = holder.part(SequenceSide.SECOND);
         }
         return holder;
+    }
+
+    /** Whether the author has written the {@code output()} that gives the result. */
+    public boolean hasOwnOutput() {
+        return !DecidingProcess.class.isAssignableFrom(holder().type());
     }
 
     /** The class whose {@code output()} runs in a process of this one. */

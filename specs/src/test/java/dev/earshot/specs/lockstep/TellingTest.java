@@ -18,7 +18,6 @@ import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.toy.ToyPriceVote;
 import dev.earshot.specs.toy.ToyWitnessVote;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,39 +82,6 @@ class TellingTest {
         }
     }
 
-    /** Only the first two processes put out anything. */
-    static final class Learners extends RoundProcess<Integer, Integer> {
-        boolean learns;
-        boolean done;
-
-        @Override
-        protected void init(Integer input) {
-            learns = position() < 2;
-        }
-
-        @Override
-        protected Optional<Integer> output() {
-            return done && learns ? Optional.of(7) : Optional.empty();
-        }
-
-        @Override
-        protected List<Round<?>> rounds() {
-            return List.of(new Wait());
-        }
-
-        final class Wait extends Round<Integer> {
-            @Override
-            public void send(Outbox<Integer> out) {
-                out.broadcast(0);
-            }
-
-            @Override
-            public void update(Mailbox<Integer> in) {
-                done |= in.isMajority();
-            }
-        }
-    }
-
     @Test
     void consensus_tells_where_no_claim_minds() {
         assertThat(ToyPriceVote.claiming(spec -> {}).telling().isOn()).isTrue();
@@ -141,13 +107,18 @@ class TellingTest {
     }
 
     @Test
-    void so_does_one_on_the_fields_behind_an_output_and_whatever_the_parameters_are() {
-        for (int margin : List.of(0, 1000)) {
-            Protocol<?> protocol = Protocol.of(Margin.class, Map.of("margin", margin));
+    void an_algorithm_with_its_own_output_tells_only_if_that_is_allowed() {
+        Specification<Margin> consensus = spec -> Consensus.claim(spec, p -> p.x);
+        Protocol<Margin> allowed = Protocol.of(() -> new Margin(1000), spec -> {
+            consensus.specify(spec);
+            spec.allowTelling();
+        });
 
-            assertThat(protocol.telling().isOn()).as("margin %d", margin).isFalse();
-            assertThat(protocol.fixed().telling().isOn()).isFalse();
-        }
+        assertThat(Protocol.of(() -> new Margin(1000), consensus).telling().mightHappen())
+                .isFalse();
+        assertThat(Protocol.of(() -> new Margin(1000)).fixed().telling().mightHappen())
+                .isFalse();
+        assertThat(allowed.telling().isOn()).isTrue();
     }
 
     @Test
@@ -194,17 +165,6 @@ class TellingTest {
                 .then("nobody pays too much", g -> g.forAll(p -> !p.decided() || p.decision() <= p.limit)));
 
         assertThat(protocol.telling().harm()).map(Telling.Harm::claim).contains("ends");
-    }
-
-    @Test
-    void a_told_process_does_not_take_the_role_that_lets_the_teller_put_out() {
-        Protocol<Learners> protocol = Protocol.of(Learners::new, spec -> {
-            spec.invariant("the first two learn", g -> g.forAll(p -> p.learns == (p.position() < 2)));
-            spec.property("agreement", Consensus.agreement());
-            spec.step("irrevocability", Consensus.irrevocability());
-        });
-
-        assertThat(protocol.telling().harm()).isEmpty();
     }
 
     @Test

@@ -92,6 +92,7 @@ public final class ToyBenOr extends RoundProcess<Boolean, Boolean> {
                     .from("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
                     .then("all have decided", g -> g.forAll(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

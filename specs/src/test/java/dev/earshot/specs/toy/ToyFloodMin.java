@@ -74,6 +74,7 @@ public final class ToyFloodMin extends RoundProcess<Integer, Integer> {
             spec.property("validity", Consensus.validity(p -> p.x));
             spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("some process decides", g -> g.exists(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

@@ -163,6 +163,7 @@ public final class ToyLastVoting<V extends Comparable<V>> extends RoundProcess<V
                     .then("the coordinator is ready", g -> g.exists(p -> p.id() == p.coord() && p.ready))
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have decided", g -> g.forAll(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

@@ -102,6 +102,7 @@ public final class ToyLedVoting extends RoundProcess<Integer, Integer> {
                     .then("all vote", g -> g.forAll(p -> p.votes))
                     .when(PerRound.majority())
                     .then("all have decided", g -> g.forAll(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

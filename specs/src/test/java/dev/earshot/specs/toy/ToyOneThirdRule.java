@@ -91,6 +91,7 @@ public class ToyOneThirdRule<V extends Comparable<V>> extends RoundProcess<V, V>
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when("each hears more than 2n/3", g -> g.forAll(p -> 3 * g.heardCount(p) > 2 * g.n()))
                     .then("all have decided", g -> g.forAll(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

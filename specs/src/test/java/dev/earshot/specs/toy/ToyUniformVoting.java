@@ -113,6 +113,7 @@ public final class ToyUniformVoting<V extends Comparable<V>> extends RoundProces
                     .then("all still do", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
                     .then("all have decided", g -> g.forAll(p -> p.decided));
+            spec.allowTelling();
         }
     }
 }

@@ -13,7 +13,6 @@ import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
-import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -25,11 +24,9 @@ import dev.earshot.verifier.transition.GoodRoundChain;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
 import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,9 +46,6 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Machine machine;
     private final ClassFiles.Code code;
-
-    /** The names of the fields that claims read in other ways than through {@code output()}. */
-    private final Set<String> readDirectly = new HashSet<>();
 
     OutputReader(Protocol<P> protocol, Machine machine) {
         this.protocol = protocol;
@@ -87,7 +81,6 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                         functions,
                         claims,
                         redirected,
-                        bypassed(system, functions),
                         consensus.map(both -> both.get(0)),
                         consensus.map(both -> both.get(1)),
                         witnessConditions));
@@ -149,25 +142,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
     private Optional<List<GuidedClaim>> readAgainAtSource(SequencePart holder) {
         ClassFiles.Code output = machine.files.code(holder.type(), "output", DESCRIPTOR);
         machine.onCall = (called, arguments) -> called.equals(output) ? atSource(holder, arguments) : arguments;
-        machine.model.onRead = this::noteRead;
         return claims(protocol.spec());
-    }
-
-    /** The formulas do not show every read: a claim that repeats a condition of {@code output()} is simply true. */
-    private void noteRead(Val.Process process, StateVariable field) {
-        Tense moment = process.view().moment();
-        boolean isAtSource = process.pid() instanceof Apply it && it.is(moment.of(OutputReading.SOURCE));
-        if (moment != Tense.INITIAL && !isAtSource) {
-            readDirectly.add(field.name());
-        }
-    }
-
-    private List<String> bypassed(RoundSystem system, Set<Function> functions) {
-        return system.variables().stream()
-                .filter(field -> !Collections.disjoint(field.functions(), functions))
-                .map(StateVariable::name)
-                .filter(readDirectly::contains)
-                .toList();
     }
 
     private static Term atSource(Set<Function> functions, Term claim) {

@@ -4,12 +4,10 @@ import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.ToldResults;
-import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
-import dev.earshot.verifier.obligation.results.ResultProofs;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.transition.GuidedClaim;
 import dev.earshot.verifier.transition.OutputReading;
@@ -22,14 +20,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The notes beside the verdicts on results: what a proof of told results rests on or leaves out, why results are not
- * told, and when first outputs can differ although a claim compares outputs.
+ * The notes beside the verdicts on results: what a proof of told results rests on or leaves out, and why results are
+ * not told.
  */
 @NullMarked
 final class ResultNotes {
     private final ObligationContext<?> context;
     private final Optional<OutputReading> output;
-    private final Optional<ResultProofs> proofs;
     private final Optional<ClaimsOnOutputs> onOutputs;
     private final Set<String> proved;
     private final Telling<?> telling;
@@ -38,12 +35,10 @@ final class ResultNotes {
     ResultNotes(
             ObligationContext<?> context,
             Optional<OutputReading> output,
-            Optional<ResultProofs> proofs,
             Optional<ClaimsOnOutputs> onOutputs,
             Set<String> proved) {
         this.context = context;
         this.output = output;
-        this.proofs = proofs;
         this.onOutputs = onOutputs;
         this.proved = proved;
         this.telling = context.protocol.telling();
@@ -53,16 +48,13 @@ final class ResultNotes {
      * The notes where results are told.
      *
      * @param required the claims that must hold of told results
-     * @param held the names of those that do
-     * @param restated the names of those among them that read a result
+     * @param restated the names of those that do, and read a result
      */
-    ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> held, List<String> restated) {
+    ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> restated) {
         return ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
                         .map(it -> it + " only of results that processes compute themselves, and not of told ones")
                         .toList())
-                .and(bypassNote().stream().toList())
                 .and(singleResultNote(required, restated))
-                .and(lagNote(required, held))
                 .andSelfChecks(inferredNote())
                 .andSelfChecks(note(restated, "is proved", "are proved").stream()
                         .map(it -> it + " of told results too, where all processes are in the same round")
@@ -71,7 +63,8 @@ final class ResultNotes {
 
     /** The notes where the specification rules telling out. */
     ReportNotes ofComputedResults() {
-        Optional<String> note = context.protocol.spec().agreesOnOutput() ? liarsNote() : consensusNote();
+        Optional<String> note =
+                context.protocol.spec().agreesOnOutput() ? liarsNote().or(this::ownOutputNote) : consensusNote();
         return ReportNotes.of(note.stream().toList());
     }
 
@@ -81,31 +74,6 @@ final class ResultNotes {
                 + harm.example() + ". Add spec.forbidTelling() to confirm that. If only computed results are meant, add"
                 + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved)
                 + ") after the claims";
-    }
-
-    /** A claim about the fields behind {@code output()} is easily taken for one about results. */
-    private Optional<String> bypassNote() {
-        return output.map(OutputReading::bypassed)
-                .filter(fields -> !fields.isEmpty())
-                .map(fields -> "a told result bypasses the fields that output() reads, so the claims about "
-                        + String.join(", ", fields) + " say nothing of it; if they must cover every result, "
-                        + forbidding());
-    }
-
-    /** The model has all processes in the same round, and an engine also tells one that is behind. */
-    private List<String> lagNote(List<? extends Claim<?>> claims, List<String> held) {
-        Set<String> goals = Goals.of(context.protocol.spec());
-        List<String> resting = names(
-                claims,
-                claim -> goals.contains(claim.name())
-                        && held.contains(claim.name())
-                        && !ToldResults.isUnaffected(claim)
-                        && proofs.orElseThrow().restsOnTellersRound(claim.name()));
-        return note(resting, "is proved", "are proved").stream()
-                .map(it -> it + " of told results where all processes are in the same round; a process that is told"
-                        + " while it lags still has the fields of an earlier round, so to rule that out, "
-                        + forbidding())
-                .toList();
     }
 
     /** The proofs have one teller. The claims of a test may lack the two by which that one stands for all. */
@@ -152,34 +120,31 @@ final class ResultNotes {
                 : Optional.empty();
     }
 
-    /** The note on claims that compare outputs, unless they are those of {@link Consensus}. */
-    private Optional<String> consensusNote() {
-        Optional<String> comparing = onOutputs.stream()
-                .flatMap(it -> it.comparing().stream())
-                .filter(proved::contains)
-                .findFirst()
-                .or(this::implyingAgreement);
-        if (comparing.isEmpty()) {
-            return Optional.empty();
-        }
-        ClaimsOnOutputs stated = onOutputs.orElseThrow();
-        if (!stated.implyIrrevocability(proved::contains)) {
-            return Optional.of("\"" + comparing.get() + "\" compares the outputs of one round, so results can still"
-                    + " differ if an output changes; claim Consensus.irrevocability() as well");
-        }
-        return !telling.isStated() && telling.areLiarsBounded() && stated.implyAgreement(proved::contains)
-                ? Optional.of("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
-                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
-                        + " spec.forbidTelling() to confirm that")
+    private Optional<String> ownOutputNote() {
+        boolean isConsensus =
+                proved.containsAll(names(context.protocol.spec().claims(), ResultNotes::justifiesTelling));
+        return isConsensus
+                        && telling.hasOwnOutput()
+                        && !telling.isStated()
+                        && telling.areLiarsBounded()
+                        && !telling.mightHappen()
+                ? Optional.of(
+                        "a process that lags is not told the result, since that would bypass your output() with its"
+                                + " conditions and fields; add spec.allowTelling() if any process may take the output of another,"
+                                + " or spec.forbidTelling() to confirm that none may")
                 : Optional.empty();
     }
 
-    /** A claim may compare outputs by way of something else, as "every output is the coordinator's value" does. */
-    private Optional<String> implyingAgreement() {
-        return onOutputs.flatMap(it -> it.all().stream()
-                .map(GuidedClaim::name)
-                .filter(claim -> proved.contains(claim) && it.implyAgreement(claim::equals))
-                .findFirst());
+    /** The note on agreement and irrevocability in other words than those of {@link Consensus}. */
+    private Optional<String> consensusNote() {
+        return onOutputs
+                .filter(any -> !telling.isStated() && telling.areLiarsBounded())
+                .filter(any -> proved.stream()
+                        .anyMatch(name -> ResultPremises.comparesOutputs(context.protocol, onOutputs, name)))
+                .filter(it -> it.implyIrrevocability(proved::contains) && it.implyAgreement(proved::contains))
+                .map(any -> "the claims imply agreement and irrevocability, but do not use Consensus, so a process"
+                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                        + " spec.forbidTelling() to confirm that");
     }
 
     private static Optional<String> note(List<String> claims, String ofOne, String ofSeveral) {

@@ -35,10 +35,11 @@ import org.jspecify.annotations.NullMarked;
  *       teller.
  * </ul>
  *
- * <p>Where the author has not stated such a premise, {@link ResultNotes} says so.
+ * <p>Where the author has not stated irrevocability, {@link ResultVerdicts} proves it.
  */
 @NullMarked
 final class ResultPremises {
+    private final Protocol<?> protocol;
     private final Telling<?> telling;
 
     /** The claims that are agreement or irrevocability in the words of {@code Consensus}. */
@@ -48,6 +49,7 @@ final class ResultPremises {
 
     /** @param onOutputs empty if the output cannot be read */
     ResultPremises(Protocol<?> protocol, Optional<ClaimsOnOutputs> onOutputs) {
+        this.protocol = protocol;
         this.telling = protocol.telling();
         this.ofConsensus = protocol.spec().claims().stream()
                 .filter(claim -> claim.kind() != Claim.Kind.REACHABLE && ResultNotes.justifiesTelling(claim))
@@ -118,7 +120,7 @@ final class ResultPremises {
         return new Verdict.Given(List.copyOf(premises), isBroken);
     }
 
-    private static ClaimReport with(ClaimReport claim, Verdict verdict) {
+    static ClaimReport with(ClaimReport claim, Verdict verdict) {
         return new ClaimReport(claim.name(), claim.kind(), claim.where(), verdict, claim.scope(), claim.obligations());
     }
 
@@ -133,7 +135,7 @@ final class ResultPremises {
         if (!ofTelling.isEmpty() && mustHoldIfTold(claim)) {
             missing.addAll(ofTelling);
         }
-        if (!irrevocability.isEmpty() && comparesOutputs(claim)) {
+        if (!irrevocability.isEmpty() && comparesOutputs(protocol, onOutputs, claim)) {
             missing.addAll(irrevocability);
         }
         return List.copyOf(missing);
@@ -147,8 +149,9 @@ final class ResultPremises {
     }
 
     /** A claim may compare outputs by way of something else, as "every output is the coordinator's value" does. */
-    private boolean comparesOutputs(String name) {
-        return names(ofConsensus, ResultNotes::isAgreement).contains(name)
+    static boolean comparesOutputs(Protocol<?> protocol, Optional<ClaimsOnOutputs> onOutputs, String name) {
+        return names(protocol.spec().claims(), it -> it.kind() != Claim.Kind.REACHABLE && ResultNotes.isAgreement(it))
+                        .contains(name)
                 || onOutputs
                         .filter(it -> it.comparing().contains(name)
                                 || (it.all().stream()

@@ -3,9 +3,14 @@ package dev.earshot.verifier.pipeline;
 import static dev.earshot.verifier.pipeline.ResultNotes.names;
 
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.verifier.Goals;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.ReportNotes;
@@ -26,6 +31,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,6 +41,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Where results are told, a claim stays proved only if it is proved of told results too, or the author has excepted
  * it. The same goes for a claim that is proved given others.
+ *
+ * <p>A claim that compares outputs stays proved only if outputs are proved not to change, whether or not that is stated.
  */
 @NullMarked
 final class ResultVerdicts {
@@ -49,6 +58,7 @@ final class ResultVerdicts {
     private final Set<String> provedOrGiven;
 
     private final Optional<ResultProofs> proofs;
+    private final Optional<ClaimsOnOutputs> onOutputs;
     private final ResultNotes notes;
     private final Map<String, String> examples = new HashMap<>();
 
@@ -60,12 +70,8 @@ final class ResultVerdicts {
         this.provedOrGiven = claimsWith(lockstep.claims(), ProofGate::saysProved);
         this.proofs =
                 output.map(it -> new ResultProofs(context.system, it, provedOrGiven::contains, new StoredSolver()));
-        this.notes = new ResultNotes(
-                context,
-                output,
-                proofs,
-                output.map(it -> new ClaimsOnOutputs(context.system, it, new StoredSolver()::provesAtOnce)),
-                proved);
+        this.onOutputs = output.map(it -> new ClaimsOnOutputs(context.system, it, new StoredSolver()::provesAtOnce));
+        this.notes = new ResultNotes(context, output, onOutputs, proved);
     }
 
     static Set<String> claimsWith(List<ClaimReport> claims, Predicate<Verdict> wanted) {
@@ -89,7 +95,41 @@ final class ResultVerdicts {
         ProvisionalVerdicts derived =
                 verdicts.telling.mightHappen() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
         // the notes qualify proofs
-        return verdicts.proved.isEmpty() ? lockstep.with(derived.claims(), ReportNotes.NONE) : derived;
+        return verdicts.proved.isEmpty()
+                ? lockstep.with(derived.claims(), ReportNotes.NONE)
+                : verdicts.ofFirstOutputs(derived);
+    }
+
+    /** Results are first outputs, and p0 may withdraw its 0 before p1 puts out 1. */
+    private ProvisionalVerdicts ofFirstOutputs(ProvisionalVerdicts derived) {
+        // ResultPremises has made the claims rest on an irrevocability that is stated
+        if (context.protocol.spec().agreesOnOutput()
+                || onOutputs
+                        .filter(it -> it.implyIrrevocability(proved::contains))
+                        .isPresent()) {
+            return derived;
+        }
+        Set<String> comparing = claimsWith(derived.claims(), Verdict.Proved.class::isInstance).stream()
+                .filter(name -> ResultPremises.comparesOutputs(context.protocol, onOutputs, name))
+                .collect(Collectors.toSet());
+        if (comparing.isEmpty()
+                || proofs.filter(ResultProofs::provesIrrevocability).isPresent()) {
+            return derived;
+        }
+        Verdict unknown = new Verdict.Unknown(
+                "it is proved of the outputs in each round, but not of results: a result is a first output, and it is not"
+                        + " proved that outputs never change",
+                Optional.empty(),
+                "",
+                "state spec.step(\"irrevocability\", Consensus.irrevocability()), to get a run in which an output"
+                        + " changes, or the case that its proof lacks");
+        List<ClaimReport> claims = derived.claims().stream()
+                .map(claim -> comparing.contains(claim.name()) ? ResultPremises.with(claim, unknown) : claim)
+                .toList();
+        List<GuidedClaim> open = Stream.concat(
+                        derived.openIfTold().stream(), proofs.flatMap(ResultProofs::irrevocability).stream())
+                .toList();
+        return derived.with(claims, ReportNotes.NONE).withToldResults(derived.provedIfTold(), open);
     }
 
     private ProvisionalVerdicts ofToldResults() {
@@ -100,7 +140,8 @@ final class ResultVerdicts {
         List<? extends Claim<?>> required = telling.claims().stream()
                 .filter(claim -> provedOrGiven.contains(claim.name()) && !ResultNotes.justifiesTelling(claim))
                 .toList();
-        List<String> unproved = names(required, claim -> !holdsIfTold(claim));
+        List<String> unproved = names(required, claim -> failsIfLate(claim) || !holdsIfTold(claim));
+        List<String> late = names(required, this::failsIfLate);
         // of a DecidingProcess the probe finds no harm that a proof excludes, so it is only asked if one is missing
         boolean isExact = DecidingProcess.class.isAssignableFrom(context.protocol.type());
         if ((!unproved.isEmpty() || !isExact) && !telling.mayHappen()) {
@@ -111,14 +152,16 @@ final class ResultVerdicts {
         List<String> held = names(required, claim -> proved.contains(claim.name()) && !unproved.contains(claim.name()));
         List<String> restated = held.stream().filter(this::readsResults).toList();
         List<ClaimReport> claims = lockstep.claims().stream()
-                .map(claim -> unproved.contains(claim.name()) ? withheld(claim) : claim)
+                .map(claim -> unproved.contains(claim.name())
+                        ? withheld(claim, late.contains(claim.name()), unproved)
+                        : claim)
                 .toList();
         List<GuidedClaim> open = unproved.stream()
-                .filter(name -> example(name).isEmpty())
+                .filter(name -> !late.contains(name) && example(name).isEmpty())
                 .flatMap(name -> proofs.map(it -> it.ifAllAreTold(name)).stream())
                 .toList();
         return (telling.isPossible() ? lockstep : ofComputedResults())
-                .with(claims, notes.ofToldResults(required, held, restated))
+                .with(claims, notes.ofToldResults(required, restated))
                 .withToldResults(held, open);
     }
 
@@ -160,18 +203,52 @@ final class ResultVerdicts {
                 || proofs.filter(it -> it.holdsIfTold(claim.name(), isBroken)).isPresent();
     }
 
-    private ClaimReport withheld(ClaimReport claim) {
+    /**
+     * The proofs have all processes in the same round, but one that is told while it lags keeps the fields of an earlier
+     * round. An invariant or lemma that holds a result only against the fields of others is about that common round, for
+     * computed results too.
+     */
+    private boolean failsIfLate(Claim<?> claim) {
+        String name = claim.name();
+        boolean isGoal = goals(context.protocol).anyMatch(name::equals);
+        return !ToldResults.isUnaffected(claim)
+                && proofs.filter(it -> isGoal ? it.restsOnTellersRound(name) : it.restsOnToldProcessesFields(name))
+                        .isPresent();
+    }
+
+    /** The goals that a told result may affect. A sequence has those of its parts as invariants and lemmas. */
+    private static Stream<String> goals(Protocol<?> protocol) {
+        Spec<?> spec = protocol.spec();
+        Set<String> safety = Goals.of(spec);
+        Stream<String> own = Stream.concat(
+                names(spec.claims(), it -> safety.contains(it.name()) && !ToldResults.isUnaffected(it)).stream(),
+                spec.terminations().stream().map(GoodPhases::name));
+        List<Protocol<?>> parts = ProtocolStructure.parts(protocol);
+        return Stream.concat(
+                own,
+                IntStream.range(0, parts.size())
+                        .boxed()
+                        .flatMap(i -> goals(parts.get(i))
+                                .map(ProtocolStructure.inherited(protocol).get(i)::name)));
+    }
+
+    /** @param all the claims that are withheld, so that one statement settles them */
+    private ClaimReport withheld(ClaimReport claim, boolean failsIfLate, List<String> all) {
         String example = example(claim.name());
-        String strengthening = example.isEmpty()
-                ? "if no told result can break it, state as an invariant what holds of all processes once one has an"
-                        + " output; otherwise "
-                : "";
-        return withheld(
-                claim,
-                example,
-                strengthening + notes.forbidding()
-                        + "; or, if only computed results are meant, name the claim in spec.allowTelling(\""
-                        + claim.name() + "\")");
+        String statements = notes.forbidding()
+                + "; or, if only computed results are meant, name the " + (all.size() == 1 ? "claim" : "claims")
+                + " in spec.allowTelling(" + ResultNotes.quoted(all) + ")";
+        if (!example.isEmpty()) {
+            return withheld(claim, example, statements);
+        }
+        return failsIfLate
+                ? withheld(
+                        claim, ": a process that is told while it lags has the fields of an earlier round", statements)
+                : withheld(
+                        claim,
+                        "",
+                        "if no told result can break it, state as an invariant what holds of all processes once one has"
+                                + " an output; otherwise " + statements);
     }
 
     private static ClaimReport withheld(ClaimReport claim, String detail, String hint) {
@@ -184,7 +261,7 @@ final class ResultVerdicts {
                 Optional.empty(),
                 "",
                 hint);
-        return new ClaimReport(claim.name(), claim.kind(), claim.where(), unknown, claim.scope(), claim.obligations());
+        return ResultPremises.with(claim, unknown);
     }
 
     /** A run in which a told result breaks the claim, in words; empty if none is found. */

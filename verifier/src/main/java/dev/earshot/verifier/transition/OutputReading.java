@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  *     references has not simplified them
  * @param redirected the claims again, where they read the result of each p at {@link #SOURCE source(p)}; none if results
  *     cannot be told
- * @param bypassed the names of the fields that both {@code output()} and a claim read, if results can be told
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
  * @param witnessConditions the step claims without which liars may suffice to tell a result; absent if they cannot be
@@ -41,7 +40,6 @@ public record OutputReading(
         Set<Function> functions,
         List<GuidedClaim> claims,
         List<GuidedClaim> redirected,
-        List<String> bypassed,
         Optional<GuidedClaim> agreement,
         Optional<GuidedClaim> irrevocability,
         Optional<List<GuidedClaim>> witnessConditions) {
@@ -54,7 +52,6 @@ public record OutputReading(
         functions = Set.copyOf(functions);
         claims = List.copyOf(claims);
         redirected = List.copyOf(redirected);
-        bypassed = List.copyOf(bypassed);
     }
 
     /** Whether the formula reads a result at its {@link #SOURCE source}. */
@@ -94,7 +91,6 @@ public record OutputReading(
                 functions,
                 claims.stream().map(claim -> claim.map(change)).toList(),
                 redirected.stream().map(claim -> claim.map(change)).toList(),
-                bypassed,
                 agreement.map(claim -> claim.map(change)),
                 irrevocability.map(claim -> claim.map(change)),
                 witnessConditions.map(

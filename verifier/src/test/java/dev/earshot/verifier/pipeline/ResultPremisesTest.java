@@ -83,9 +83,10 @@ class ResultPremisesTest {
                         Consensus.agreement(),
                         (before, after) -> after.forAll(p -> p.output().isPresent())));
 
-        assertThat(verdict(ToyBudget.verifier().verify(protocol), "agreement")).isInstanceOf(Verdict.Proved.class);
-        assertThat(ToyBudget.verifier().verify(protocol, Set.of("agreement")).exitCode())
-                .isZero();
+        assertThat(verdict(ToyBudget.verifier().verify(protocol), "agreement")).isInstanceOf(Verdict.Unknown.class);
+        assertThat(ToyBudget.verifier().verify(protocol, Set.of("agreement")).claims())
+                .extracting(ClaimReport::name)
+                .doesNotContain("stays");
     }
 
     @Test

@@ -34,10 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the verdicts on lock-step runs say of first outputs and of told results. */
 @Tag("medium")
 class ResultVerdictsTest {
-    private static final String REVOCABLE =
-            "\"agreement\" compares the outputs of one round, so results can still differ"
-                    + " if an output changes; claim Consensus.irrevocability() as well";
-
     private static final String STRENGTHEN = "if no told result can break it, state as an invariant what holds of all"
             + " processes once one has an output; otherwise ";
 
@@ -342,70 +338,115 @@ class ResultVerdictsTest {
     }
 
     @Test
-    void a_claim_about_the_fields_behind_the_output_is_proved_and_one_note_says_what_bypasses_them() {
-        Report report = verify(budget(spec -> {
+    void an_own_output_is_not_bypassed_unless_that_is_allowed_and_a_note_says_so() {
+        Specification<Budget> claims = spec -> {
             spec.invariant(
                     LIMIT, g -> g.forAll(p -> p.price().isEmpty() || p.price().get() <= p.budget));
-            spec.step(
-                    "it hears first",
-                    (before, after) -> before.forAll(p -> p.heard || !after.at(p).heard || before.heardCount(p) > 0));
-        }));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+        };
+        Protocol<Budget> silent = Protocol.of(Budget::new, claims);
 
+        Report report = verify(silent);
+
+        assertThat(silent.telling().mightHappen()).isFalse();
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report))
-                .containsExactly("a told result bypasses the fields that output() reads, so the claims about budget,"
-                        + " heard say nothing of it; if they must cover every result, state spec.forbidTelling()");
+                .containsExactly("a process that lags is not told the result, since that would bypass your output()"
+                        + " with its conditions and fields; add spec.allowTelling() if any process may take the output"
+                        + " of another, or spec.forbidTelling() to confirm that none may");
+        assertThat(notes(verify(budget(claims)))).isEmpty();
     }
 
-    @Test
-    void there_is_no_such_note_if_claims_only_call_output_or_nobody_is_told() {
-        assertThat(notes(verify(budget(spec ->
-                        spec.invariant("seven", g -> g.forAll(p -> p.output().orElse(7) == 7))))))
-                .isEmpty();
-        assertThat(notes(verify(Protocol.of(Budget::new, spec -> {
-                    spec.invariant(LIMIT, g -> g.forAll(p -> p.price().isEmpty() || 7 <= p.budget));
-                    spec.allowTelling();
-                    spec.forbidTelling();
-                }))))
-                .isEmpty();
-    }
+    private static final List<String> LATE =
+            List.of("of one", "of all", "of the round", "of a step", "of an invariant", "of a termination");
 
-    @Test
-    void a_note_names_a_property_that_a_process_which_lags_need_not_have() {
-        Report report = verify(Protocol.of(Counter::new, spec -> {
-            spec.invariant("all have counted", g -> g.forAll(p -> !p.decided() || g.forAll(q -> q.hasCounted)));
-            spec.property("who decides has counted", g -> g.forAll(p -> !p.decided() || p.hasCounted));
-            spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
-            spec.allowTelling();
-        }));
-
-        assertThat(report.exitCode()).isZero();
-        assertThat(notes(report))
-                .containsExactly(
-                        "\"who decides has counted\" is proved of told results where all processes are in the same round;"
-                                + " a process that is told while it lags still has the fields of an earlier round, so to rule"
-                                + " that out, state spec.forbidTelling()");
-    }
-
-    @Test
-    void the_note_also_names_steps_and_claims_on_the_round_or_on_all_processes() {
-        Report report = verify(Protocol.of(Counter::new, spec -> {
+    /** All of them hold of told results if all processes are in one round. */
+    private static Protocol<Counter> counting(Specification<Counter> statement) {
+        return Protocol.of(Counter::new, spec -> {
             spec.invariant("all have counted", g -> g.forAll(p -> !p.decided() || g.forAll(q -> q.hasCounted)));
             spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
             spec.invariant("none at the start", g -> g.phase() > 0 || g.none(p -> p.decided()));
+            spec.invariant("of an invariant", g -> g.none(p -> p.decided() && !p.hasCounted));
+            spec.property("of one", g -> g.forAll(p -> !p.decided() || p.hasCounted));
             spec.property("of all", g -> g.forAll(p -> g.forAll(q -> !p.decided() || q.hasCounted)));
             spec.property("of the round", g -> g.forAll(p -> !p.decided() || p.round() >= 1));
             spec.property("of the result alone", g -> g.none(p -> p.decided(2)));
             spec.step("of a step", (before, after) -> after.forAll(p -> !p.decided() || p.hasCounted));
-            spec.allowTelling();
-        }));
+            spec.termination("of a termination")
+                    .when(PerRound.complete())
+                    .then("all are done", g -> g.forAll(p -> p.decided() && p.hasCounted));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+            statement.specify(spec);
+        });
+    }
 
-        assertThat(report.exitCode()).isZero();
-        assertThat(notes(report))
-                .singleElement()
-                .asString()
-                .startsWith("\"of all\", \"of the round\", \"of a step\" are proved of told results where all processes"
-                        + " are in the same round");
+    @Test
+    void a_claim_that_a_process_which_lags_need_not_satisfy_is_not_proved() {
+        assertThat(open(verify(counting(spec -> {}))))
+                .allSatisfy(claim -> assertThat(claim.verdict())
+                        .isInstanceOfSatisfying(Verdict.Unknown.class, unknown -> {
+                            assertThat(unknown.why())
+                                    .endsWith(
+                                            ": a process that is told while it lags has the fields of an earlier round");
+                            assertThat(unknown.hint())
+                                    .startsWith(
+                                            "state spec.forbidTelling(); or, if only computed results are meant, name the claims in spec.allowTelling(")
+                                    .contains(LATE);
+                        }))
+                .extracting(ClaimReport::name)
+                .containsExactlyInAnyOrderElementsOf(LATE);
+    }
+
+    /** Decides in its first round. */
+    static final class Punctual extends DecidingProcess<Integer, Integer> {
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Decide());
+        }
+
+        final class Decide extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                decide(1);
+            }
+        }
+
+        static final class Claims implements Specification<Punctual> {
+            @Override
+            public void specify(Spec<Punctual> spec) {
+                spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
+                spec.invariant("all or none", g -> g.forAll(p -> p.decided() == (g.round() >= 1)));
+                spec.property("not at once", g -> g.forAll(p -> !p.decided() || p.round() >= 1));
+            }
+        }
+    }
+
+    static final class LatePunctual extends Sequence<Integer, Integer, Echo, Punctual> {
+        LatePunctual() {
+            super(new Echo(), 1, new Punctual());
+        }
+    }
+
+    @Test
+    void a_goal_of_a_part_stays_a_goal_in_its_sequence() {
+        assertThat(open(verify(Protocol.of(LatePunctual::new, Spec::allowTelling))))
+                .extracting(ClaimReport::name)
+                .containsExactly("Punctual: not at once");
+    }
+
+    @Test
+    void either_statement_proves_it() {
+        assertThat(open(verify(counting(Spec::forbidTelling)))).isEmpty();
+        assertThat(open(verify(counting(spec -> spec.allowTelling(LATE.toArray(String[]::new))))))
+                .isEmpty();
     }
 
     /** Counts its messages in every round, and decides 1 if there are any. */
@@ -436,10 +477,10 @@ class ResultVerdictsTest {
         }
     }
 
-    /** Commits if all vote yes. Who has voted no releases its lock. */
+    /** Commits one round after it has heard all vote yes. */
     static final class Committer extends DecidingProcess<Boolean, Boolean> {
         boolean vote;
-        boolean hasReleased;
+        boolean isPrepared;
 
         @Override
         protected void init(Boolean input) {
@@ -459,10 +500,10 @@ class ResultVerdictsTest {
 
             @Override
             public void update(Mailbox<Boolean> in) {
-                hasReleased |= !vote;
-                if (in.countOf(true) == n()) {
+                if (isPrepared) {
                     decide(true);
                 }
+                isPrepared |= in.countOf(true) == n();
             }
         }
     }
@@ -471,17 +512,17 @@ class ResultVerdictsTest {
     void an_invariant_that_only_told_results_need_is_inferred() {
         Protocol<Committer> protocol = Protocol.of(Committer::new, spec -> {
             spec.invariant("only commits", g -> g.none(p -> p.decided(false)));
-            spec.invariant("who releases has voted no", g -> g.none(p -> p.hasReleased && p.vote));
+            spec.invariant("who is prepared has voted yes", g -> g.none(p -> p.isPrepared && !p.vote));
             spec.step(
-                    "no commit after a release",
+                    "no commit against a vote",
                     (before, after) -> before.none(
-                            p -> p.hasReleased && !p.decided() && after.at(p).decided()));
+                            p -> !p.vote && !p.decided() && after.at(p).decided()));
             spec.allowTelling();
         });
 
         Report inferred = ToyBudget.verifier().inferring(true).verify(protocol);
 
-        assertThat(open(verify(protocol))).extracting(ClaimReport::name).containsExactly("no commit after a release");
+        assertThat(open(verify(protocol))).extracting(ClaimReport::name).containsExactly("no commit against a vote");
         assertThat(inferred.exitCode()).isZero();
         assertThat(inferred.inferred()).isNotEmpty();
     }
@@ -598,7 +639,7 @@ class ResultVerdictsTest {
     }
 
     @Test
-    void agreement_on_outputs_that_may_change_gets_the_note_however_it_is_written() {
+    void agreement_on_outputs_that_may_change_is_not_proved_however_it_is_written() {
         List<Specification<Announcer>> spellings = List.of(
                 spec -> spec.invariant("agreement", Consensus.agreement()),
                 spec -> spec.step("agreement", (before, after) -> after.distinct(p -> p.output()) <= 1),
@@ -610,9 +651,29 @@ class ResultVerdictsTest {
         for (Specification<Announcer> agreement : spellings) {
             Report report = verify(Protocol.of(Announcer::new, agreement));
 
-            assertThat(report.exitCode()).isZero();
-            assertThat(notes(report)).contains(REVOCABLE);
+            assertThat(report.exitCode()).isEqualTo(2);
+            assertThat(verdict(report, "agreement"))
+                    .isInstanceOfSatisfying(
+                            Verdict.Unknown.class,
+                            unknown ->
+                                    assertThat(unknown.why()).endsWith("it is not proved that outputs never change"));
         }
+    }
+
+    @Test
+    void agreement_alone_is_proved_if_outputs_do_not_change_and_the_invariant_for_that_is_inferred() {
+        Protocol<Counter> protocol = Protocol.of(
+                Counter::new,
+                spec -> spec.invariant(
+                        "agreement",
+                        g -> g.none(p -> g.exists(q -> p.decided() && q.decided() && !p.decided(q.decision())))));
+        Protocol<Counter> inductive = Protocol.of(Counter::new, spec -> {
+            spec.invariant("it is 1", g -> g.forAll(p -> !p.decided() || p.decided(1)));
+            spec.property("agreement", Consensus.agreement());
+        });
+
+        assertThat(open(verify(inductive))).isEmpty();
+        assertThat(open(ToyBudget.verifier().inferring(true).verify(protocol))).isEmpty();
     }
 
     private static void claimConsensusInOtherWords(Spec<ToyPriceVote> spec) {

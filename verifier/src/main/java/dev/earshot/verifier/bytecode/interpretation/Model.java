@@ -35,14 +35,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
 public final class Model {
-    /** Is notified when code reads a state field of a process. */
-    public BiConsumer<Val.Process, StateVariable> onRead = (process, field) -> {};
-
     private final RoundProcess<?, ?> sample;
     private final SequencePart whole;
     /** The objects of the sample and of its parts. */
@@ -327,7 +323,6 @@ public final class Model {
                                 + " is used in a constraint, which may refer only to parameters and n()",
                         field.getName());
             }
-            onRead.accept(process, variable);
             return new Val.Data(
                     variable.layout().read(process.pid(), process.view().moment()));
         }

@@ -60,9 +60,14 @@ final class OutputComparisons {
 
     /** The terms for the processes whose outputs the formula reads. */
     private Set<Term> owners(Term formula) {
+        return owners(formula, witnesses);
+    }
+
+    /** The terms for the processes at which the formula reads one of these state functions. */
+    static Set<Term> owners(Term formula, Set<Function> fields) {
         Set<Term> owners = new HashSet<>();
         Rewriting.visit(formula, part -> {
-            if (part instanceof Apply it && it.symbol() instanceof Function read && witnesses.contains(read)) {
+            if (part instanceof Apply it && it.symbol() instanceof Function read && fields.contains(read)) {
                 owners.add(it.argument(0));
             }
         });

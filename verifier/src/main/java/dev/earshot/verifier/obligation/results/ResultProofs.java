@@ -27,11 +27,13 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -127,19 +129,54 @@ public final class ResultProofs {
      * the teller's round, which a process that lags has not reached.
      */
     public boolean restsOnTellersRound(String claim) {
-        Set<Function> changing = new HashSet<>(Set.of(Vocabulary.PHASE));
-        system.rounds().stream()
+        Set<Function> changing = new HashSet<>(changingFields());
+        changing.add(Vocabulary.PHASE);
+        return toldFormulas(claim).anyMatch(formula -> !Collections.disjoint(Rewriting.functions(formula), changing));
+    }
+
+    /** Whether the claim reads the result of a process together with a field of that very process that rounds change. */
+    public boolean restsOnToldProcessesFields(String claim) {
+        Set<Function> sources = Set.of(OutputReading.SOURCE, Tense.AFTER.of(OutputReading.SOURCE));
+        Set<Function> changing = changingFields();
+        return toldFormulas(claim)
+                .anyMatch(formula -> !Collections.disjoint(
+                        OutputComparisons.owners(formula, sources), OutputComparisons.owners(formula, changing)));
+    }
+
+    private Stream<Term> toldFormulas(String claim) {
+        return named(output.redirected(), claim)
+                .flatMap(it -> it.at().stream())
+                .map(At::formula)
+                .filter(OutputReading::isRedirected);
+    }
+
+    /** The functions that some round changes, before and after a round. A told result does not show through them. */
+    private Set<Function> changingFields() {
+        return system.rounds().stream()
                 .flatMap(round -> round.updates().stream())
                 .filter(update ->
                         !update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments()))))
                 .map(Layout.Update::function)
                 .filter(function -> !output.functions().contains(function))
-                .forEach(function -> changing.addAll(List.of(function, Tense.AFTER.of(function))));
-        return named(output.redirected(), claim)
-                .flatMap(it -> it.at().stream())
-                .map(At::formula)
-                .anyMatch(formula -> OutputReading.isRedirected(formula)
-                        && !Collections.disjoint(Rewriting.functions(formula), changing));
+                .flatMap(function -> Stream.of(function, Tense.AFTER.of(function)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the proved claims imply that no round changes an output. */
+    public boolean provesIrrevocability() {
+        return output.irrevocability().filter(this::holdsInEachStep).isPresent();
+    }
+
+    /** That no round changes an output, as a goal of the search for invariants. */
+    public Optional<GuidedClaim> irrevocability() {
+        return output.irrevocability()
+                .map(it -> new GuidedClaim(
+                        it.kind(),
+                        FoundNames.unused("outputs do not change", FoundNames.taken(system)),
+                        it.where(),
+                        it.at().stream()
+                                .map(at -> new At(at.round(), at.formula(), List.of()))
+                                .toList()));
     }
 
     /**

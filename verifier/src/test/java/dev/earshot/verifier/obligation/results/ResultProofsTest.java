@@ -14,7 +14,6 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.sampling.Sampler;
@@ -634,10 +633,8 @@ class ResultProofsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("aboutFields")
-    void a_claim_about_fields_is_proved_and_still_keeps_results_from_being_told_by_default(
-            String what, Protocol<?> protocol) {
+    void a_claim_about_the_fields_behind_an_output_is_proved(String what, Protocol<?> protocol) {
         assertKept(protocol);
-        assertThat(protocol.telling().harm()).map(Telling.Harm::claim).contains(CLAIM);
     }
 
     private static PairClaim<Unanimous> ofNewDecisions(Condition<Unanimous> claim) {
