@@ -3,7 +3,6 @@ package dev.earshot.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.runtime.akka.cluster.Loopback;
@@ -27,12 +26,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar} the
- * property {@code previous.jar} names. A client writes at each member for as long as that runs.
+ * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar}
+ * {@link PreviousJar} names. A client writes at each member for as long as that runs.
  */
 @Tag("slow")
 class PreviousLogReleaseTest {
-    private static final String PREVIOUS = System.getProperty("previous.jar", "");
     private static final String OWN = System.getProperty("java.class.path");
     private static final String NEW_FOLDER = "has no state here";
     private static final int WRITES = 20;
@@ -62,15 +60,12 @@ class PreviousLogReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_and_no_acknowledged_write_is_lost() throws Exception {
-        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
-        assertThat(Path.of(PREVIOUS))
-                .as("-Dprevious.jar; .ci/previous-release builds it")
-                .isRegularFile();
+        PreviousJar.require();
         Loopback.write(folder, 3, "tls {}");
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         List<Member> members = new ArrayList<>();
         for (int p = 0; p < 3; p++) {
-            members.add(serve(PREVIOUS, "old", p));
+            members.add(serve(PreviousJar.require().toString(), "old", p));
             // a member says so only after it has waited a while for the others
             while (members.get(0).process().isAlive() && !said("old-p0").contains(NEW_FOLDER)) {
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -108,7 +103,7 @@ class PreviousLogReleaseTest {
         for (int p = 0; p < 3; p++) {
             assertThat(said("new-p" + p)).doesNotContain(NEW_FOLDER, "has a new folder");
         }
-        Process oldClient = earshot(PREVIOUS, "client", "log status group.conf --patience 2m");
+        Process oldClient = earshot(PreviousJar.require().toString(), "client", "log status group.conf --patience 2m");
         assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");
 
         // the planted fault

@@ -92,6 +92,19 @@ class StudyFolderTest {
     }
 
     @Test
+    void a_complete_study_is_reported_without_its_delay_file_and_its_policy() throws IOException {
+        Ran first = study();
+        String page = Files.readString(work.resolve("e/report.html"));
+        Files.delete(work.resolve("my studies/delays.csv"));
+        Files.delete(work.resolve("my studies/Growing.java"));
+
+        assertThat(study()).isEqualTo(new Ran(0, first.out(), "", first.out()));
+        assertThat(work.resolve("e/report.html")).hasContent(page);
+        assertThat(work.resolve("e/repeat/my studies/delays.csv")).exists();
+        assertThat(study("--set", "repetitions=5").exit()).isEqualTo(3);
+    }
+
+    @Test
     void a_study_that_is_started_from_its_copies_keeps_them() {
         study();
 
@@ -190,6 +203,15 @@ class StudyFolderTest {
             assertThat(work.resolve("e").resolve(file))
                     .hasSameBinaryContentAs(work.resolve("fresh").resolve(file));
         }
+    }
+
+    @Test
+    void a_value_is_added_with_fewer_repetitions_than_the_folder_has() {
+        study("--set", "repetitions=20");
+
+        Ran ran = study("--set", "loss=0.1,0.2", "--set", "repetitions=2");
+
+        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=4 settings=2 ");
     }
 
     @Test

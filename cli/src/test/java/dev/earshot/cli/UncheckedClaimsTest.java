@@ -235,14 +235,13 @@ class UncheckedClaimsTest {
         assertExit(0, earshot("simulate Still --n 2 --runs 2 --out study --shard 0/1"));
         compile(write("far/Audit.java", AUDIT));
 
-        for (String command : List.of("replay run.json", "merge study")) {
-            Ran ran = earshot(command);
+        Ran replayed = earshot("replay run.json");
+        Ran merged = earshot("merge study");
 
-            assertThat(ran.out()).contains("undecided: some claims of Still were not checked: far.Audit.more", OFFER);
-            assertExit(2, ran);
-        }
-        assertThat(earshot("merge study").err())
-                .contains("warning: the shards did not check all claims: far.Audit.more");
+        assertThat(replayed.out()).contains("undecided: some claims of Still were not checked: far.Audit.more", OFFER);
+        assertExit(2, replayed);
+        assertThat(merged.out()).contains("the claims of Still cannot be judged", "far.Audit.more", OFFER);
+        assertExit(2, merged);
         assertExit(0, earshot("show Still"));
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +59,24 @@ class WorkbenchPageTest {
     private static void arrow(int round, int from, int to) {
         browser.click("#diagram [data-step='" + round + "'] [data-from='" + from + "'][data-to='" + to
                 + "'] > :not(title, .line, .hit)");
+    }
+
+    /** Saves the tutorial's UniformVote as an editor would, with each of these texts replaced by the next one. */
+    private String uniformVote(String... edits) throws IOException {
+        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/UniformVote.java"));
+        for (int i = 0; i < edits.length; i += 2) {
+            assertThat(source).contains(edits[i]);
+            source = source.replace(edits[i], edits[i + 1]);
+        }
+        Path file = Files.createDirectories(folder.resolve("tutorial")).resolve("UniformVote.java");
+        Files.move(Files.writeString(folder.resolve("saving"), source), file, StandardCopyOption.ATOMIC_MOVE);
+        return "tutorial/UniformVote.java";
+    }
+
+    /** Waits until the element with this id has this text. */
+    private static void await(String id, String text) {
+        browser.find("//*[@id='" + id + "'][contains(., '" + text + "')]");
+        browser.idle();
     }
 
     @Test
@@ -138,6 +157,8 @@ class WorkbenchPageTest {
             browser.keys("g");
             browser.type("n", "many");
             assertThat(browser.text("#error")).contains("n is 'many'; give a whole number from 1 to 64");
+            assertThat(browser.find("[aria-label=n]").getDomProperty("value")).isEqualTo("many");
+            browser.keys(Keys.ESCAPE);
             assertThat(browser.find("[aria-label=n]").getDomProperty("value")).isEqualTo("3");
 
             browser.type("Input of p2", "v1");
@@ -226,6 +247,215 @@ class WorkbenchPageTest {
             assertThat(status("Votes has an output at the handover")).isEqualTo("true");
             assertThat(status("LastVoting: agreement")).isEqualTo("true");
             assertThat(served.post("view", "").get("branches")).hasSize(1);
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void the_loop_of_a_lasso_is_judged_again_when_the_code_changes() throws Exception {
+        try (ServedWorkbench served = shown(uniformVote("uniformMoreThan", "moreThan"))) {
+            browser.click("//*[@id='verdicts']//button[contains(., 'never suffice')]");
+            assertThat(browser.text("#marked")).contains("round 1 can repeat forever");
+
+            uniformVote("uniformMoreThan", "moreThan", "x = in.smallest", "x = phase() >= 2 ? in.min() : in.smallest");
+            await("dropped", "after round 3 the state is not the one in which it began");
+            assertThat(browser.text(".run")).doesNotContain("forever", "in the loop");
+            assertThat(browser.saved("ITF", "UniformVote.itf.json")).content().doesNotContain("\"loop\"");
+
+            uniformVote("uniformMoreThan", "moreThan", "Consensus.allDecided()", "g -> g.forAll(p -> p.x >= 0)");
+            await("dropped", "it reaches the goal of \"all decide\" in round 1");
+            assertThat(served.post("export", "branch=2&format=html").get("text").asText())
+                    .doesNotContain("forever");
+
+            String other =
+                    "spec.termination(\"seven\").when(PerRound.complete()).then(\"7\", g -> g.exists(p -> p.x == 7));";
+            uniformVote("Consensus.allDecided()", "g -> g.forAll(p -> p.x >= 0)", "// endregion", other);
+            await("marked", "round 1 can repeat forever without reaching the goal of \"seven\"");
+        }
+    }
+
+    private static List<String> branches(ServedWorkbench served) throws IOException {
+        return served.post("view", "").get("branches").findValuesAsText("id");
+    }
+
+    private static int rounds(ServedWorkbench served, int branch) throws IOException {
+        return served.post("view", "at=0&branch=" + branch).at("/view/rounds").asInt();
+    }
+
+    @Test
+    void close_closes_only_the_branch_that_was_shown_and_can_be_undone() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.press("Branch");
+            browser.press("1 OneThirdRule");
+            browser.press("+ 10");
+
+            browser.pressAtOnce("Close", "Close");
+            browser.pressAgain("Close");
+            assertThat(branches(served)).containsExactly("2");
+
+            browser.press("Close");
+            assertThat(branches(served)).isEmpty();
+            browser.press("Reopen");
+            browser.press("Reopen");
+            assertThat(branches(served)).containsExactly("1", "2");
+            assertThat(rounds(served, 1)).isEqualTo(11);
+            browser.press("Undo");
+            assertThat(rounds(served, 1)).isEqualTo(1);
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_request_acts_on_the_branch_that_was_shown_when_it_was_made() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.press("Branch");
+            browser.press("+ 10");
+            browser.press("1 OneThirdRule");
+
+            browser.pressAtOnce("2 copy of 1", "+ Round");
+            assertThat(browser.text("#step h2")).startsWith("Round 2 ");
+            browser.pressAtOnce("2 copy of 1", "Undo");
+            browser.pressAtOnce("2 copy of 1", "Branch");
+            assertThat(browser.text("nav [aria-current=true]")).isEqualTo("3 copy of 1");
+            browser.pressAtOnce("Close", "Delete this round");
+
+            assertThat(browser.text("#error")).contains("branch 3 is not open");
+            assertThat(List.of(rounds(served, 1), rounds(served, 2))).containsExactly(1, 11);
+        }
+    }
+
+    /** Types a text that is no value, and leaves the field only by the first click. */
+    private static void assertNothingIsSaved(String label, String why) {
+        String input = "input[aria-label='" + label + "']";
+        browser.find(input).sendKeys(Keys.chord(Keys.CONTROL, "a"), "4x");
+        for (String button : List.of("ITF", "SVG", "JUnit", "HTML", "Find")) {
+            browser.press(button);
+            assertThat(browser.text("#error"))
+                    .contains(why, button.equals("Find") ? "nothing was searched" : "nothing was saved");
+            assertThat(browser.text(".toasts")).doesNotContain("saved as");
+        }
+        assertThat(browser.find(input + "[aria-invalid=true]").getDomProperty("value"))
+                .isEqualTo("4x");
+    }
+
+    @Test
+    void nothing_is_saved_or_searched_while_a_field_holds_no_value() throws Exception {
+        try (ServedWorkbench served = shown("AlteredAte", "--n", "5", "--no-verify")) {
+            String parameter = served.post("view", "branch=1&at=0")
+                    .at("/view/parameters/0/name")
+                    .asText();
+            assertNothingIsSaved("What arrives instead", "cannot be '4x'");
+            browser.press("Dismiss");
+            browser.click("[aria-label=Start]");
+            assertNothingIsSaved("n", "n is '4x'");
+            browser.press("Dismiss");
+            assertNothingIsSaved("Parameter " + parameter, parameter + " is '4x'");
+            browser.press("Dismiss");
+            browser.press("Edit this state");
+            assertNothingIsSaved("x of p1", "x of p1 cannot be '4x'");
+            browser.press("Dismiss");
+            browser.press("Undo");
+
+            assertNothingIsSaved("Input of p0", "the input of p0 cannot be '4x'");
+            browser.type("Input of p1", "77");
+            browser.press("Branch");
+            browser.press("ITF");
+            assertThat(browser.text("#error")).contains("in branch 1, the input of p0", "nothing was saved");
+
+            browser.press("1 AlteredAte");
+            browser.type("Input of p0", "44");
+            assertThat(browser.saved("ITF", "AlteredAte.itf.json"))
+                    .content()
+                    .contains("\"inputs\": [{\"#bigint\":\"44\"},{\"#bigint\":\"77\"}");
+            assertThat(browser.text(".toasts")).doesNotContain("✗");
+        }
+    }
+
+    @Test
+    void the_page_says_what_a_change_of_the_code_did_and_keeps_the_selection() throws IOException {
+        try (ServedWorkbench served = shown(uniformVote(), "--no-verify")) {
+            browser.press("Branch");
+            browser.press("+ 10");
+            browser.choose("Compare with", "Compare with 1 UniformVote");
+            browser.type("Round", "7");
+
+            uniformVote("int x;", "int x");
+            await("note", "the sources do not compile, so nothing was executed");
+            assertThat(browser.text("#fault")).contains("UniformVote.java:17", "';' expected");
+            uniformVote(
+                    "Integer input) {",
+                    "Boolean input) {",
+                    "<Integer, Integer>",
+                    "<Boolean, Integer>",
+                    "= input",
+                    "= 0");
+            await("note", "the run cannot be loaded, so nothing was executed");
+            browser.open(browser.script("return location.href").toString());
+            await("fault", "This run cannot be loaded");
+            uniformVote("out.broadcast(x);", "out.broadcast(x + 0 / (phase() - 8));");
+            browser.find("//*[@id='note'][contains(., 'the run was executed again, and fails at round 9')]");
+            uniformVote();
+            browser.find(
+                    "//*[@id='note'][normalize-space()='the code has changed; the run was executed again Dismiss']");
+
+            assertThat(browser.text("#step h2")).isEqualTo("Round 7 · Vote");
+            assertThat(browser.text("nav [aria-current=true]")).isEqualTo("2 copy of 1");
+            assertThat(browser.text("#comparison")).contains("rounds 11 1");
+            assertThat(rounds(served, 2)).isEqualTo(11);
+        }
+    }
+
+    @Test
+    void a_process_that_is_cut_off_to_the_end_stays_so_in_added_rounds() throws IOException {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.click(".presets [type=checkbox]");
+            browser.choose("Process to cut off", "p2");
+            browser.press("Cut off");
+            browser.press("Branch");
+            browser.press("+ Round");
+
+            assertThat(browser.text("#step h2")).startsWith("Round 2 ");
+            assertThat(browser.find(".matrix [data-place='2']").getDomAttribute("aria-label"))
+                    .isEqualTo("p2 → p0: 2, lost");
+            assertThat(browser.text("#onward")).isEqualTo("In the rounds that you add, p2 is cut off.");
+
+            browser.keys("a", "n");
+            assertThat(served.post("view", "branch=2&at=3")
+                            .at("/view/round/pairs")
+                            .findValuesAsText("fate"))
+                    .containsOnly("delivered");
+        }
+    }
+
+    private static Object boxes(String mark) {
+        return browser.script(
+                "return [...document.querySelectorAll('#diagram ." + mark + "')].map(it => it.dataset.process).join()");
+    }
+
+    @Test
+    void the_answer_on_a_termination_is_definite_and_no_claim_and_its_run_marks_the_processes() throws IOException {
+        try (ServedWorkbench served = shown(uniformVote())) {
+            await("verdicts", "the good rounds suffice if they come 2 times");
+            assertThat(browser.text("[data-verdict='all decide'] .answer:not(.open)"))
+                    .contains("Next: append .times(2)");
+            assertThat(browser.text("#verdicts"))
+                    .contains("✓ 7 of 8 proved or reached")
+                    .doesNotContain("?");
+            assertThat(served.post("status", "").at("/verification/outcome/claims"))
+                    .hasSize(8);
+            browser.click("[data-verdict='all decide'] .line button");
+            assertThat(browser.text("#ends")).isEqualTo("At the end: p0, p1 undecided");
+
+            uniformVote("uniformMoreThan(2, 3)", "uniformMoreThan(1, 2)");
+            await("verdicts", "the algorithm blocks");
+            browser.click(".answer.bad button");
+
+            assertThat(browser.text(".answer button")).isEqualTo("✗ the algorithm blocks after p2 has crashed");
+            assertThat(browser.text("#verdicts"))
+                    .contains("✓ 7 of 8 proved or reached")
+                    .doesNotContain("?");
+            assertThat(browser.text("#ends")).isEqualTo("At the end: p2 crashed p0, p1 undecided");
+            assertThat(List.of(boxes("crashed"), boxes("undecided"))).containsExactly("2", "0,1");
             assertThat(browser.errors()).isEmpty();
         }
     }

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The runs to execute: every combination of the values of all keys, each some number of times.
@@ -54,7 +56,17 @@ public record Experiment(
      * @throws BadExperimentException if they do not describe one, with all that is wrong
      */
     public static Experiment of(List<SettingLine> entries, ProtocolSource protocols, Models models) {
-        return new ExperimentReader(entries, protocols, models).experiment();
+        return new ExperimentReader(entries, protocols, models, false).experiment();
+    }
+
+    /**
+     * The same for the report of stored runs. Its settings cannot be run, and their values are only labels, so they may
+     * name rules, policies, classes and files that this Earshot does not know. No delay file is parsed.
+     *
+     * @throws BadExperimentException if the entries describe no grid, or no {@link Workload}
+     */
+    public static Experiment stored(List<SettingLine> entries, ProtocolSource protocols, Models models) {
+        return new ExperimentReader(entries, protocols, models, true).experiment();
     }
 
     /** The name that these entries give an experiment, which is known before they are checked. */
@@ -64,6 +76,37 @@ public record Experiment(
                 .flatMap(entry -> entry.values().stream())
                 .map(SettingLine.Value::text)
                 .reduce(ExperimentReader.DEFAULT_NAME, (earlier, later) -> later);
+    }
+
+    /**
+     * The values with a class or a delay file that is here, and is not that of stored runs. Algorithms are left out.
+     *
+     * @param hashes the {@link #origins} of those runs
+     */
+    public List<String> changedSince(Map<String, String> hashes) {
+        return valuesWith((value, loaded) -> {
+            if (loaded.contains(LoadedContent.UNREADABLE)) {
+                // a form that this Earshot does not know is only a label, unless it named a class or a file
+                return hashes.containsKey(value);
+            }
+            String[] stored = hashes.getOrDefault(value, "").split("\\+", -1);
+            return IntStream.range(0, loaded.size())
+                    .anyMatch(i -> loaded.get(i).differsFrom(stored.length == loaded.size() ? stored[i] : ""));
+        });
+    }
+
+    /** The values of a stored experiment that name a class or a delay file that is not here. */
+    public List<String> absent() {
+        return valuesWith((value, loaded) -> loaded.contains(LoadedContent.ABSENT));
+    }
+
+    private List<String> valuesWith(BiPredicate<String, List<LoadedContent>> contents) {
+        return settings.stream()
+                .flatMap(setting -> Key.WITH_CONTENT.stream()
+                        .filter(key -> contents.test(setting.texts().get(key), setting.contents(key)))
+                        .map(setting.texts()::get))
+                .distinct()
+                .toList();
     }
 
     /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */
@@ -76,7 +119,7 @@ public record Experiment(
     /** Whether some setting has a warm-up that is {@link WarmUpRule#WITHIN} its instances. */
     public boolean warmsUpWithin() {
         return settings.stream()
-                .map(setting -> setting.parameters().design())
+                .map(setting -> setting.workload().design())
                 .anyMatch(design -> design.hasWarmUp() && design.warmsUpWithin());
     }
 

@@ -82,6 +82,13 @@ final class RepeatFolder {
         return this;
     }
 
+    /** Adds the defaults of a study whose classes or files are not here, or may not be those of its runs. */
+    RepeatFolder withoutFiles(Experiment experiment, StudyText text) {
+        addDefaults(experiment, text);
+        remarks.add("The classes and delay files that made its runs are not copied.");
+        return this;
+    }
+
     /** Adds an option of the command. */
     RepeatFolder with(String option, List<String> values) {
         values.forEach(value -> arguments.addAll(List.of(option, value)));

@@ -3,8 +3,6 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.UncheckedClaims;
-import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -30,17 +28,15 @@ public final class ProtocolOptions {
      * @throws InputException if there is none, or its parameters do not allow such a group
      */
     public Protocol<?> load(Console console, int n) {
-        Class<?> type = Protocols.find(name, classPath.get(console, name));
-        Map<String, Integer> values = parameters.values(type, n);
-        // stored runs open whatever claims are missing
-        Protocol<?> protocol =
-                classPath.isOfMerge() ? Protocols.load(type, values, n) : Protocols.make(type, values, n);
-        UncheckedClaims.problem(protocol)
-                .filter(any -> classPath.isOfMerge())
-                .ifPresent(
-                        problem -> console.err().println("warning: the shards did not check all claims: " + problem));
+        Protocol<?> protocol = make(console, n);
         Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
         return protocol;
+    }
+
+    /** The same without the checks that execute the algorithm. */
+    public Protocol<?> make(Console console, int n) {
+        Class<?> type = Protocols.find(name, classPath.get(console, name));
+        return Protocols.make(type, parameters.values(type, n), n);
     }
 }

@@ -39,6 +39,7 @@ final class WorkbenchSession implements AutoCloseable {
         REDO,
         FORK,
         CLOSE,
+        REOPEN,
         EXPLAIN,
         EXPORT,
         SEARCH,
@@ -75,6 +76,7 @@ final class WorkbenchSession implements AutoCloseable {
     /** What the next view tells the user once. */
     private String note = "";
 
+    private boolean compiles = true;
     private Optional<Asked> asked = Optional.empty();
 
     /** @param verifying whether algorithms are verified without being asked */
@@ -143,9 +145,10 @@ final class WorkbenchSession implements AutoCloseable {
                 yield view(form.with("branch", branches.add("copy of " + from.id, from.draft()).id));
             }
             case CLOSE -> {
-                branches.close(branch(form).id);
+                branches.close(id(form, "branch"));
                 yield view(form);
             }
+            case REOPEN -> shown(branches.reopen(id(form, "branch")), form);
             case EXPLAIN ->
                 runner.call(Task.EXPLAIN, form, branch(form).draft()).text();
             case EXPORT -> runner.export(branch(form).draft(), form);
@@ -201,11 +204,17 @@ final class WorkbenchSession implements AutoCloseable {
     private String view(RequestForm form) {
         asked.map(Asked::described).ifPresent(search::rename);
         boolean isOpen = form.has("branch") && branches.has(id(form, "branch"));
+        if (form.has("branch") && branches.closed(id(form, "branch")).isPresent()) {
+            note = "branch " + id(form, "branch") + " is closed";
+        }
         if (!isOpen && branches.latest() > 0) {
             return shown(branches.get(branches.latest()), form);
         }
-        JsonBuilder json =
-                JsonBuilder.of("branches", branches.json()).and("note", note).and("loads", loads.get());
+        JsonBuilder json = JsonBuilder.of("branches", branches.json())
+                .and("closed", branches.closedJson())
+                .and("note", note)
+                .and("loads", loads.get())
+                .and("compiles", compiles);
         note = "";
         if (!isOpen) {
             return json.toString();
@@ -232,8 +241,13 @@ final class WorkbenchSession implements AutoCloseable {
                 Task.VERIFY, RequestForm.EMPTY.with("protocol", protocol).with("infer", inferring), List.of());
     }
 
-    /** Class files have changed: nothing that was computed from the old ones is shown again. */
-    synchronized void reload() {
+    /**
+     * The code has changed: nothing that was computed from the old classes is shown again.
+     *
+     * @param isCompiled false if the sources have errors
+     */
+    synchronized void reload(boolean isCompiled) {
+        compiles = isCompiled;
         search.forget();
         verification.outdate();
         if (!verification.subject().isEmpty()) {

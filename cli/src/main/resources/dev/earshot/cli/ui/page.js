@@ -1,6 +1,6 @@
 // The frame of the page: branches, files, messages and keys.
 import { render } from './preact.js';
-import { addRounds, ask, edit, goTo, listen, move, onChange, open, save, set, showLibrary, state } from './store.js';
+import { addRounds, ask, dismiss, goTo, listen, look, move, onChange, open, preset, save, set, showLibrary, state } from './store.js';
 import { action, choice, stepName, tags } from './parts.js';
 import { claims, searching, verdicts } from './claims.js';
 import { isBroad, picture } from './picture.js';
@@ -29,14 +29,19 @@ function toolbar() {
       formats.map(([format, text]) => action(text, () => save(format)))));
 }
 
+/** The first click moves the tabs, so the second of a double click would hit another branch or button. */
+const onClickCapture = (event) => { if (event.detail > 1) event.stopPropagation(); };
+
 function branches() {
   const branch = current();
+  const [closed] = state.closed;
   const others = state.branches.filter((each) => each !== branch && each.protocol === branch.protocol);
-  return nav({ 'aria-label': 'Branches' },
+  return (branch || closed) && nav({ 'aria-label': 'Branches', onClickCapture },
     state.branches.map((each) =>
-      action(title(each), () => ask('view', { branch: each.id }), { key: each.id, class: 'tab', 'aria-current': each === branch })),
-    action('Branch', () => ask('fork'), { title: 'Copy this run into a new branch. Key: b' }),
-    action('Close', () => ask('close'), { title: 'Close this branch, with its history' }),
+      action(title(each), () => look({ branch: each.id }), { key: each.id, class: 'tab', 'aria-current': each === branch })),
+    branch && action('Branch', () => ask('fork'), { title: 'Copy this run into a new branch. Key: b' }),
+    branch && action('Close', () => ask('close'), { title: `Close ${title(branch)}` }),
+    closed && action('Reopen', () => ask('reopen', { branch: closed.id }), { title: `Reopen ${title(closed)}, with its history` }),
     others.length > 0 && choice('Compare with', state.against,
       [[0, 'Compare with…'], ...others.map((each) => [each.id, `Compare with ${title(each)}`])],
       (against) => ask('view', { against }).then(() => set({ wide: state.against > 0 }))));
@@ -73,22 +78,31 @@ function library({ runs, folder, protocols }) {
     p(action('Cancel', () => document.querySelector('dialog').close())));
 }
 
+function errors() {
+  const refusals = [...state.refused.values()].map(({ branch, why }) => (branch === state.branch ? why : `in branch ${branch}, ${why}`));
+  const lines = state.lost
+    ? ['the server does not answer; reload the page, or start earshot ui again and open its new address']
+    : [...refusals, state.error].filter(Boolean);
+  return lines.length > 0 && p({ id: 'error', class: 'problem' }, lines.map((line) => `✗ ${line} `).join('\n'),
+    !state.lost && action('Dismiss', dismiss));
+}
+
 function page() {
   const { view } = state;
-  const error = state.lost ? 'the server does not answer; reload the page, or start earshot ui again and open its new address' : state.error;
   return div({ id: 'page', 'aria-busy': state.pending > 0 },
     toolbar(),
-    current() && branches(),
+    branches(),
     problem(),
     view?.sharing && p({ class: 'problem', id: 'sharing' }, strong('✗ This run cannot be trusted: '), view.sharing),
     view ? main({ class: `${state.wide ? 'wide' : isBroad(view) ? 'broad' : ''} ${view.n > 9 ? 'many' : ''}` },
       div({ class: 'run' }, picture(view)),
       aside({ 'aria-label': 'This step' }, view.at === 0 ? setup(view) : round(view), searching(view), states(view)),
       !state.wide && aside({ 'aria-label': 'Claims' }, verdicts(), claims(view)))
-      : main({ class: 'empty' }, state.ready && p('Choose an algorithm or a kept run. ', action('Open…', showLibrary))),
+      : main({ class: 'empty' }, state.ready && (state.branch
+        ? p('The run and your place in it are kept. They come back when the code is repaired.')
+        : p('Choose an algorithm or a kept run. ', action('Open…', showLibrary)))),
     div({ class: 'toasts' },
-      div({ role: 'alert' }, error && !state.library && p({ id: 'error', class: 'problem' }, `✗ ${error} `,
-        !state.lost && action('Dismiss', () => set({ error: '' })))),
+      div({ role: 'alert' }, !state.library && errors()),
       div({ role: 'status' }, state.note && p({ id: 'note' }, `${state.note} `, action('Dismiss', () => set({ note: '' }))))),
     state.library && library(state.library));
 }
@@ -101,7 +115,7 @@ const KEYS = {
   g: () => goTo(0),
   G: () => goTo(state.view.rounds),
   n: () => addRounds(1),
-  a: () => state.view.at > 0 && edit('all'),
+  a: () => state.view.at > 0 && preset('all'),
   m: () => document.querySelector('.matrix [tabindex="0"]')?.focus(),
   b: () => ask('fork'),
   w: () => set({ wide: !state.wide }),
@@ -130,6 +144,6 @@ onChange(() => {
 document.body.replaceChildren();
 document.addEventListener('keydown', pressed);
 addEventListener('resize', () => set({}));
-await ask('view', Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
+await look(Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
 if (!state.branch) showLibrary();
 listen();

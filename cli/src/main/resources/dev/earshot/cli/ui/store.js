@@ -2,9 +2,11 @@
 import { stepName } from './parts.js';
 
 export const state = {
-  branches: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
+  branches: [], closed: [], branch: 0, against: 0, view: null, fault: null, loads: 0, compiles: true, // the server's last answer
+  at: 0, // the selected step, which outlasts code that gives no view
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
+  refused: new Map(), // by the key of a field: the text that was typed, its branch, and why it is no value
   wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: '', awaited: null, searched: '', // choices in the page
 };
 
@@ -28,31 +30,62 @@ async function post(route, fields = {}) {
 
 let queue = Promise.resolve();
 
-/** Requests go one at a time, so that each applies to the result of the one before. */
+const place = () => ({ branch: state.branch, against: state.against, at: state.at, rounds: state.view?.rounds });
+
+/**
+ * Requests go one at a time, so that each applies to the result of the one before. The work is given a place in the
+ * branch that the user saw when asking, even if the page has turned to another branch since.
+ */
 function inTurn(work) {
+  const seen = place();
   set({ pending: state.pending + 1 });
-  queue = queue.then(work)
+  queue = queue.then(() => work(seen.branch === state.branch ? place() : seen))
     .catch((error) => { state.error = error.message; })
     .then(() => set({ pending: state.pending - 1, ready: true }));
   return queue;
 }
 
-const place = () => ({ branch: state.branch, against: state.against, at: state.view?.at ?? 0 });
-
-/** Asks for something that ends in a new view. The fields may be a function, to be called when it is their turn. */
-export function ask(route, fields = {}) {
-  return inTurn(async () => {
-    const answer = await post(route, { ...place(), ...(typeof fields === 'function' ? fields() : fields) });
-    Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
-    history.replaceState(null, '', `#branch=${state.branch}&at=${state.view?.at ?? 0}`);
-    explainSoon();
-  });
+async function show(route, fields) {
+  const answer = await post(route, fields);
+  Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
+  state.at = state.view?.at ?? Number(fields.at);
+  history.replaceState(null, '', `#branch=${state.branch}&at=${state.at}${state.against ? `&against=${state.against}` : ''}`);
+  explainSoon();
 }
 
+/** Asks for something that ends in a new view. */
+export const ask = (route, fields = {}) => inTurn((where) => show(route, { ...where, ...fields }));
 export const edit = (kind, fields = {}) => ask('edit', { edit: kind, ...fields });
-export const goTo = (at) => ask('view', { at: Math.max(0, at) });
-export const move = (steps) => ask('view', () => ({ at: Math.max(0, (state.view?.at ?? 0) + steps) }));
-export const addRounds = (count) => ask('edit', () => ({ edit: 'add', count, then: state.view.rounds + 1 }));
+export const preset = (kind, fields = {}) => edit(kind, { ...fields, onward: state.onward || undefined });
+export const addRounds = (count) => inTurn((where) => show('edit', { ...where, edit: 'add', count, then: where.rounds + 1 }));
+
+/** Looking changes no branch, so it follows the page to the branch that is shown by then. */
+export const look = (fields = {}) => inTurn(() => show('view', { ...place(), ...fields }));
+export const goTo = (at) => look({ at: Math.max(0, at) });
+export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.max(0, state.at + steps) }));
+
+/** Sends the text of the field with this key. */
+export const enter = (key, text, fields) => inTurn(async (where) => {
+  await show(fields.edit ? 'edit' : 'view', { ...where, ...fields }).then(
+    () => state.refused.delete(key),
+    (error) => state.refused.set(key, { text, branch: fields.branch, why: error.message }));
+});
+
+export function discard(key) {
+  if (state.refused.delete(key)) set({ error: '' });
+}
+
+export const dismiss = () => set({ error: '', refused: new Map() });
+
+/** For work on the run as the user has entered it. That is not the server's run while a text is refused, or an edit has just failed. */
+function onEnteredRun(done, work) {
+  set({ error: '', note: '' });
+  return inTurn((where) => {
+    const obstacle = state.error || (state.refused.size > 0 && 'correct or dismiss the value first');
+    if (obstacle) throw new Error(`nothing was ${done}: ${obstacle}`);
+    return work(where);
+  });
+}
 
 export async function open(route, fields) {
   await ask(route, { against: 0, ...fields });
@@ -60,13 +93,13 @@ export async function open(route, fields) {
 }
 
 export const showLibrary = () => inTurn(async () => { state.library = await post('library'); });
-export const verify = () => inTurn(() => post('verify', place()));
+export const verify = () => inTurn((where) => post('verify', where));
 export const cancel = () => post('cancel').catch((error) => set({ error: error.message }));
 
-export const search = (goal) => inTurn(async () => {
-  const subject = `from ${stepName(state.view, state.view.at)} of branch ${state.branch}, ${goal.label}`;
-  state.searched = state.view.name;
-  state.awaited = (await post('search', { ...place(), ...goal, subject })).id;
+export const search = (view, goal) => onEnteredRun('searched', async (where) => {
+  const subject = `from ${stepName(view, where.at)} of branch ${where.branch}, ${goal.label}`;
+  state.searched = view.name;
+  state.awaited = (await post('search', { ...where, ...goal, subject })).id;
   openFound();
 });
 
@@ -79,12 +112,12 @@ function openFound() {
   showFound();
 }
 
-export const save = (format) => inTurn(async () => {
-  const { name, text } = await post('export', { ...place(), format });
+export const save = (format) => onEnteredRun('saved', async (where) => {
+  const { name, text } = await post('export', { ...where, format });
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob([text])), download: name });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-  Object.assign(state, { note: `saved as ${name}`, error: '' });
+  state.note = `saved as ${name}`;
 });
 
 let explaining;
@@ -102,6 +135,14 @@ function explainSoon() {
   }, 200);
 }
 
+function afterChange() {
+  const { view, fault } = state;
+  if (!state.compiles) return 'the sources do not compile, so nothing was executed';
+  if (!view) return `the code has changed${fault ? '; the run cannot be loaded, so nothing was executed' : ''}`;
+  const stop = view.thrown ?? fault;
+  return `the code has changed; the run was executed again${stop ? `, and fails at ${stepName(view, stop.step)}` : ''}`;
+}
+
 /** Follows searches, verdicts and changes of class files, until the server is gone. */
 export async function listen() {
   let seen;
@@ -113,7 +154,10 @@ export async function listen() {
       set({ search: status.search, verification: status.verification, lost: false });
       if (status.loads !== loads) {
         loads = status.loads;
-        ask('view').then(() => set({ note: 'class files have changed; the run was executed again' }));
+        inTurn(async () => {
+          await show('view', place());
+          state.note = afterChange();
+        });
       }
       openFound();
     } catch {

@@ -94,6 +94,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private volatile MessageTypes.Resolved messages;
     /** Judged on first use; a race only judges it twice. */
     volatile ClaimCoverage coverage;
+
+    private volatile List<GenericValues> genericValues;
     /** Read on first use; a race only reads them twice. */
     private volatile ProcessConstants constants;
 
@@ -612,6 +614,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             messages = new MessageTypes.Resolved(this);
         }
         return messages;
+    }
+
+    /** Where each round has values of type variables; a race only finds them twice. */
+    List<GenericValues> genericValues() {
+        if (genericValues == null) {
+            genericValues = GenericValues.byRound(this);
+        }
+        return genericValues;
     }
 
     /**
