@@ -6,6 +6,7 @@ import static dev.earshot.cli.StillSource.sample;
 import static dev.earshot.cli.StillSource.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,13 +91,13 @@ class OutdatedProjectTest {
 
     @Tag("medium")
     @Test
-    void the_class_path_option_gets_a_warning_and_a_build_an_error() throws IOException {
+    void the_class_path_option_and_a_build_are_refused_too() throws IOException {
         write(SWITCHES, switches(false));
         build(STILL, SWITCHES);
         write(SWITCHES, switches(true));
         String message = outdated("'" + SWITCHES + "' has");
 
-        assertThat(sample(folder, "Still", "-cp", CLASSES).err()).isEqualTo("warning: " + message + "\n");
+        assertRefused(message, sample(folder, "Still", "-cp", CLASSES));
         assertRefused(message, sample(folder, "Still", "-cp", CLASSES, "--of-build"));
     }
 
@@ -148,15 +149,66 @@ class OutdatedProjectTest {
         write(generated, switches(false));
         build(STILL, generated);
         write(STILL, Files.readString(folder.resolve(STILL)));
-        assertAccepted(0, "Still");
+        assertAccepted(0, "Still", "-cp", CLASSES);
 
         write(template, "true");
-        assertExit(3, sample(folder, "Still"));
+        assertExit(3, sample(folder, "Still", "-cp", CLASSES));
         write(generated, switches(true));
-        assertExit(3, sample(folder, "Still"));
+        assertExit(3, sample(folder, "Still", "-cp", CLASSES));
 
         build(STILL, generated);
-        assertAccepted(1, "Still");
+        assertAccepted(1, "Still", "-cp", CLASSES);
+    }
+
+    @Tag("medium")
+    @Test
+    void only_the_build_knows_whether_a_generated_source_is_current() throws IOException {
+        String generated = "target/generated-sources/templates/own/Switches.java";
+        write(generated, switches(false));
+        build(STILL, generated);
+
+        assertRefused(
+                "own.Still needs more than the project's sources (" + STILL
+                        + ":9: cannot find symbol), and only the build"
+                        + " knows whether that is current; run earshot new --add . for a script that asks the build, or"
+                        + " name the classes and their libraries with --classpath",
+                sample(folder, "Still"));
+    }
+
+    @Tag("medium")
+    @Test
+    void the_plugin_refuses_a_class_that_holds_the_old_constant_of_a_library() throws IOException {
+        Path library = folder.resolve("target/library");
+        write("target/Switches.java", switches(false));
+        build(STILL, "target/Switches.java");
+        Files.delete(folder.resolve(CLASSES + "/own/Switches.class"));
+        write("target/Switches.java", switches(true));
+        assertThat(Javac.run(List.of("-d", library.toString(), folder + "/target/Switches.java")))
+                .isEmpty();
+
+        assertRefused(
+                outdated("the files in 'target/library' have"),
+                sample(folder, "Still", "-cp", CLASSES + File.pathSeparator + library, "--of-build"));
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {".mvn/maven.config", ".earshot/repository/file"})
+    void a_marked_root_has_modules_that_its_pom_does_not_list(String mark) throws IOException {
+        write(SWITCHES, switches(false));
+        write(mark, "");
+        write("core/pom.xml", "<project/>");
+        build(STILL, SWITCHES);
+        for (String file : List.of(STILL, CLASSES)) {
+            Files.createDirectories(folder.resolve("core/" + file).getParent());
+            Files.move(folder.resolve(file), folder.resolve("core/" + file));
+        }
+        assertExit(0, sample(folder.resolve("core"), "Still"));
+
+        write(SWITCHES, switches(true));
+
+        assertThat(sample(folder.resolve("core"), "Still").err())
+                .startsWith("error: '../" + SWITCHES + "' has changed");
     }
 
     @Tag("medium")

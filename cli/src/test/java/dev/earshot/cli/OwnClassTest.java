@@ -128,8 +128,9 @@ class OwnClassTest {
 
     @Test
     void classes_of_the_catalogue_that_the_path_does_not_change_keep_their_defaults() {
-        for (String path : new String[] {"copy/classes", earshotsOwn()}) {
-            Ran ran = Ran.in(folder, "explore", "Ate", "--n", "2", "--classpath", path);
+        for (String path : new String[] {"classes", earshotsOwn()}) {
+            // further up, the name may also mean the edited source
+            Ran ran = Ran.in(folder.resolve("copy"), "explore", "Ate", "--n", "2", "--classpath", path);
 
             assertThat(ran.exit()).as(ran.both()).isZero();
             assertThat(ran.out()).contains(" from the catalogue\n");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How compiled classes are found, and compared with their sources. Scripts stand in for Maven and Gradle. */
 class ProjectClassesTest {
     private static final String COMPILING = "earshot: compiling the project\n";
-    private static final String ASKING = "earshot: asking the build for the project's libraries\n";
+    private static final String GRADLE = "./gradlew -q -I .earshot/target/class-path.gradle earshotClassPath";
     private static final String SOURCE = "core/src/main/java/own/Paxos.java";
     private static final String CLASSES = "core/target/classes";
     private static final FileTime LONG_AGO = FileTime.fromMillis(1000);
@@ -44,8 +44,11 @@ class ProjectClassesTest {
                     #!/bin/sh
                     echo "$0 $*" >>builds
                     [ ! -e broken ] || { echo 'Paxos.java: error'; exit 1; }
-                    mkdir -p target/classes
-                    case $* in *earshotClassPath) : >core/build/earshot-class-path ;; esac
+                    [ ! -e silent ] || exit 0
+                    classes=core/target/classes
+                    [ "$0" = ./mvnw ] || classes=core/build/classes/java/main
+                    mkdir -p $classes
+                    printf 'classes\\t%s\\n' "$(pwd -P)/$classes" >.earshot/target/modules/core.module
                     """);
             assertThat(script.toFile().setExecutable(true)).isTrue();
         }
@@ -144,7 +147,7 @@ class ProjectClassesTest {
     @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"Still.java", "own/Still.java", "far/away/Still.java"})
-    void a_proof_of_an_outdated_class_on_the_class_path_says_so_also_if_it_is_cached(String source) throws IOException {
+    void an_outdated_class_on_the_class_path_is_refused_also_if_its_proof_is_cached(String source) throws IOException {
         write(source, text("Still", "1"));
         compile("classes", source);
         assertThat(Ran.in(folder, "verify", "Still", "-cp", "classes").err()).isEmpty();
@@ -152,10 +155,30 @@ class ProjectClassesTest {
         write(source, text("Still", "2"));
         age("classes/own/Still.class");
 
-        assertThat(Ran.in(folder, "verify", "Still", "-cp", "classes").err())
-                .isEqualTo(
-                        "warning: '" + source + "' is newer than its class in 'classes',"
-                                + " so the result may be about old code; delete the class and compile again, or name the algorithm's source file\n");
+        assertRefused(outdated(source), Ran.in(folder, "verify", "Still", "-cp", "classes"));
+    }
+
+    private static String outdated(String source) {
+        return "'" + source
+                + "' has changed since the classes in 'classes' were compiled, so they may be outdated; delete"
+                + " them and compile again, or name the algorithm's source file without them";
+    }
+
+    @Tag("medium")
+    @Test
+    void any_source_below_the_same_root_counts_unless_it_leaves_the_classes_as_they_are() throws IOException {
+        write("loose/own/Still.java", text("Still", "base.Start.X == 1 || input == null ? 1 : 2"));
+        write("loose/base/Start.java", start("base", "1"));
+        compile("classes", "loose/own/Still.java", "loose/base/Start.java");
+        age("classes/own/Still.class");
+        age("loose/own/Still.java");
+        write("loose/own/Draft.java", "wrong");
+        assertExit(0, sample(folder, "Still", "-cp", "classes"));
+        Files.delete(folder.resolve("loose/own/Draft.java"));
+
+        write("loose/base/Start.java", start("base", "2"));
+
+        assertRefused(outdated("loose/base/Start.java"), sample(folder, "Still", "-cp", "classes"));
     }
 
     @Test
@@ -168,13 +191,14 @@ class ProjectClassesTest {
     }
 
     @Test
-    void a_class_whose_source_is_gone_says_so() throws IOException {
+    void a_class_whose_source_is_gone_is_refused() throws IOException {
         compile(CLASSES, SOURCE);
         Files.delete(folder.resolve(SOURCE));
 
-        assertThat(sample(folder, "Paxos").err())
-                .isEqualTo(
-                        "warning: the project has no source of own.Paxos; its class in 'core/target/classes' may be left over from an earlier build\n");
+        assertRefused(
+                "the project has no source of own.Paxos, so its class may be left over from an earlier build; delete '"
+                        + CLASSES + "' and run ./mvnw compile, or to use it give --classpath " + CLASSES,
+                sample(folder, "Paxos"));
     }
 
     @Test
@@ -214,8 +238,9 @@ class ProjectClassesTest {
 
     @Test
     void the_script_gives_no_verdict_while_the_build_fails() throws IOException {
+        useGradle();
         useScript();
-        compile(CLASSES, SOURCE);
+        compile("core/build/classes/java/main", SOURCE);
         assertExit(1, sample(folder, "Paxos"));
         write(SOURCE, "wrong");
         write("broken", "");
@@ -224,28 +249,47 @@ class ProjectClassesTest {
             Ran ran = sample(folder, "Paxos");
 
             assertThat(ran.both())
-                    .isEqualTo(
-                            COMPILING
-                                    + "Paxos.java: error\nerror: compiling the project failed, see above; the same by hand, in '.': ./mvnw -B -q compile\n");
+                    .isEqualTo(COMPILING
+                            + "Paxos.java: error\nerror: compiling the project failed, see above; the same by hand, in '.': "
+                            + GRADLE + "\n");
             assertExit(3, ran);
         }
         assertExit(0, Ran.in(folder, "list"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {SOURCE, "sources/Vote.java"})
-    void the_script_compiles_a_changed_source_with_an_old_time(String source) throws IOException {
+    @Test
+    void a_build_that_names_no_module_has_failed() throws IOException {
         useScript();
-        write(source, "right");
-        assertThat(sample(folder, "OneThirdRule").err()).isEqualTo(COMPILING + ASKING);
-        assertThat(sample(folder, "OneThirdRule").err()).isEmpty();
+        write("silent", "");
 
-        write(source, "wrong");
-        age(source);
+        Ran ran = sample(folder, "OneThirdRule");
 
-        assertThat(sample(folder, "OneThirdRule").err()).isEqualTo(COMPILING);
-        assertThat(Files.getLastModifiedTime(folder.resolve(source))).isGreaterThan(LONG_AGO);
-        assertThat(sample(folder, "OneThirdRule").err()).isEmpty();
+        assertExit(3, ran);
+        assertThat(ran.err()).contains("the build has named no module\nerror: compiling the project failed");
+    }
+
+    @Test
+    void an_input_that_comes_with_an_old_time_is_touched_for_the_generators_of_maven() throws IOException {
+        String template = "core/src/main/templates/Start.txt";
+        useScript();
+        write(template, "1");
+        sample(folder, "OneThirdRule");
+
+        write(template, "2");
+        age(template);
+        sample(folder, "OneThirdRule");
+
+        assertThat(Files.getLastModifiedTime(folder.resolve(template))).isGreaterThan(LONG_AGO);
+    }
+
+    @Test
+    void the_script_refuses_a_folder_of_classes_that_the_build_does_not_make() {
+        useScript();
+        compile("target/classes", SOURCE);
+
+        assertThat(sample(folder, "Paxos").both())
+                .isEqualTo(COMPILING + "error: own.Paxos would use 'target/classes', which the project's build does not"
+                        + " make; delete that folder, or give --classpath\n");
     }
 
     @Test
@@ -259,7 +303,6 @@ class ProjectClassesTest {
         useScript();
 
         assertExit(1, sample(folder, "Paxos"));
-        assertThat(folder.resolve("builds"))
-                .hasContent("./gradlew -q classes\n./gradlew -q -I .earshot/target/class-path.gradle earshotClassPath");
+        assertThat(folder.resolve("builds")).hasContent(GRADLE);
     }
 }

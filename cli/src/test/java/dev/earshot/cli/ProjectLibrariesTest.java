@@ -1,21 +1,29 @@
 package dev.earshot.cli;
 
 import static dev.earshot.cli.StillSource.assertExit;
+import static dev.earshot.cli.StillSource.assertRefused;
 import static dev.earshot.cli.StillSource.sample;
 import static dev.earshot.cli.StillSource.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.options.CodeLocation;
+import dev.earshot.cli.options.CodeWatch;
+import dev.earshot.cli.sources.Project;
+import dev.earshot.cli.sources.ProjectLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two modules that use different versions of a library. A script stands in for a Maven that never replaces a class, and
@@ -23,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ProjectLibrariesTest {
     private static final String COMPILING = "earshot: compiling the project\n";
-    private static final String ASKING = "earshot: asking the build for the project's libraries\n";
+    private static final String ONE = "one/src/main/java/own/One.java";
+    private static final String NEEDS_BUILD = "own.One needs more than the project's sources (" + ONE
+            + ":9: package lib does not exist), and only the build knows whether that is current; run the command with"
+            + " ./earshot, which asks the build";
     private static final String POM = "<project><modules><module>one</module><module>two</module></modules></project>";
 
     @TempDir
@@ -38,19 +49,22 @@ class ProjectLibrariesTest {
         write("pom.xml", POM);
         addModule("one", "One", 1);
         addModule("two", "Two", 2);
+        write("earshot", "");
         Path wrapper = write("mvnw", """
                 #!/bin/sh
+                [ ! -e ../offline ] || exit 1
+                echo called >>../calls
+                here=$(pwd -P)
                 for module in one two; do
                   mkdir -p $module/target/classes
-                  case $* in
-                    *build-classpath*)
-                      [ ! -e ../offline ] || exit 1
-                      printf %s "${PWD%/*}/library-$module/classes" >$module/target/earshot-class-path ;;
-                    *)
-                      [ -z "$(find $module/target/classes -name '*.class')" ] || continue
-                      cp -R ../compiled-$module/. $module/target/classes
-                      echo $module >>../compiled ;;
-                  esac
+                  library=library-$module
+                  [ ! -e ../versions ] || library=$(cat ../versions)
+                  printf '%s\\t%s\\n' classes "$here/$module/target/classes" sources "$here/$module/src/main/java" \\
+                    sources "${here%/*}/shared-$module" library "${here%/*}/$library/classes" \\
+                    >.earshot/target/modules/$module.module
+                  [ -z "$(find $module/target/classes -name '*.class')" ] || continue
+                  cp -R ../compiled-$module/. $module/target/classes
+                  echo $module >>../compiled
                 done
                 """);
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
@@ -85,33 +99,14 @@ class ProjectLibrariesTest {
     }
 
     @Test
-    void each_algorithm_gets_the_library_of_its_module_also_in_a_replay_and_from_the_installed_command() {
+    void each_algorithm_gets_the_library_of_its_module_also_in_a_replay() {
         Ran first = sample(project, "One");
         assertExit(0, first);
-        assertThat(first.err()).isEqualTo(COMPILING + ASKING);
+        assertThat(first.err()).isEqualTo(COMPILING);
 
-        forget_the_script();
-
-        assertExit(0, sample(project, "One"));
         String file = "target/earshot/sample-Two-x-is-1.itf.json";
         assertThat(sample(project, "Two").out()).contains(" replay " + file + "\n");
         assertThat(Ran.in(project, "replay", file).out()).endsWith(" same=true\n");
-    }
-
-    @Tag("medium")
-    @Test
-    void the_installed_command_names_a_missing_library_and_not_the_build_file() throws IOException {
-        sample(project, "One");
-        forget_the_script();
-        Files.setLastModifiedTime(
-                project.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(60)));
-        Files.move(folder.resolve("library-one"), folder.resolve("gone"));
-        Files.move(folder.resolve("library-two"), folder.resolve("also gone"));
-
-        Ran ran = sample(project, "One");
-
-        assertExit(3, ran);
-        assertThat(ran.err()).contains("library-one/classes' is missing").doesNotContain("has changed");
     }
 
     @Tag("medium")
@@ -122,19 +117,41 @@ class ProjectLibrariesTest {
     }
 
     @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"One", ONE})
+    void the_installed_command_refuses_an_algorithm_that_uses_a_library(String name) {
+        assertExit(0, sample(project, name));
+        forget_the_script();
+
+        assertRefused(NEEDS_BUILD, sample(project, name));
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"One", ONE})
+    void each_command_asks_the_build_once_since_any_file_may_choose_the_library(String name) throws IOException {
+        sample(project, name);
+        assertExit(0, sample(project, name));
+        assertThat(folder.resolve("calls")).hasContent("called\ncalled");
+
+        Files.writeString(folder.resolve("versions"), "library-two");
+
+        assertExit(1, sample(project, name));
+    }
+
+    @Tag("medium")
     @Test
-    void the_build_is_asked_again_only_if_a_build_file_has_changed_or_a_library_is_gone() throws IOException {
+    void a_watch_asks_the_build_again_after_a_change() throws Exception {
         sample(project, "One");
-        assertThat(sample(project, "One").err()).isEmpty();
+        CodeWatch watch = CodeWatch.settled(
+                Console.ofProcess(Map.of()), new CodeLocation(List.of(), Optional.of(Project.ofScript(project))));
+        Files.writeString(folder.resolve("versions"), "library-two");
+        write("one/target/classes/own/More.class", "");
 
-        write("one/src/main/resources/more.txt", "");
-        assertThat(sample(project, "One").err()).isEqualTo(COMPILING);
+        watch.awaitChange();
 
-        write("pom.xml", POM + "\n");
-        assertThat(sample(project, "One").err()).isEqualTo(COMPILING + ASKING);
-
-        Files.move(folder.resolve("library-two"), folder.resolve("gone"));
-        assertThat(sample(project, "One").err()).isEqualTo(COMPILING + ASKING);
+        assertThat(ProjectLibraries.of(Project.at(project)).all())
+                .containsExactly(folder.resolve("library-two/classes"));
     }
 
     @Tag("medium")
@@ -144,7 +161,7 @@ class ProjectLibrariesTest {
         Path compiled = folder.resolve("compiled");
 
         Files.delete(compiled);
-        write("two/src/main/java/own/More.java", "");
+        write("../shared-two/More.java", "");
         sample(project, "One");
         assertThat(compiled).hasContent("two");
 
@@ -153,19 +170,29 @@ class ProjectLibrariesTest {
                 folder.resolve("library-two/classes/lib/Start.class"),
                 folder.resolve("library-two/classes/lib/More.class"));
         sample(project, "One");
-        assertThat(compiled).hasContent("one\ntwo");
+        assertThat(compiled).hasContent("two");
+
+        Files.delete(compiled);
+        Files.writeString(folder.resolve("versions"), "library-two");
+        sample(project, "One");
+        assertThat(compiled).hasContent("one");
     }
 
     @Tag("medium")
     @Test
-    void a_build_that_does_not_answer_gives_a_warning_and_its_old_answer_is_not_used() throws IOException {
+    void after_a_failed_build_only_a_source_that_needs_no_library_gets_a_verdict() throws IOException {
         sample(project, "One");
-        write("pom.xml", POM + "\n");
+        write("one/src/main/java/own/Plain.java", text("Plain", "1"));
         Files.createFile(folder.resolve("offline"));
 
-        assertThat(sample(project, "OneThirdRule").err())
-                .isEqualTo(COMPILING + ASKING + "warning: the build has not named the project's libraries, see"
-                        + " '.earshot/target/libraries.log'; if an algorithm uses one, give --classpath\n");
-        assertThat(sample(project, "One").exit()).isNotZero();
+        Ran plain = sample(project, "one/src/main/java/own/Plain.java");
+
+        assertExit(0, plain);
+        assertThat(plain.err())
+                .isEqualTo(
+                        COMPILING + "warning: compiling the project failed, see '.earshot/target/compile.log'; until it"
+                                + " succeeds, an algorithm that needs a library is refused\n");
+        assertExit(3, sample(project, ONE));
+        assertExit(3, sample(project, "One"));
     }
 }

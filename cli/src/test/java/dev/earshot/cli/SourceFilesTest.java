@@ -209,9 +209,14 @@ class SourceFilesTest {
         write("Paxos.java", text("Paxos", "2").replace("package own;", "import org.slf4j.Logger;"));
 
         assertExit(1, sample(folder, "Paxos.java"));
-        assertThat(sample(folder, "Paxos").err())
-                .isEqualTo(
-                        "warning: Paxos means the algorithm of the catalogue; for your own, name its source: Paxos.java\n");
+        for (String name : List.of("Paxos", "paxos")) {
+            assertRefused(
+                    "'" + name + "' may mean your source or the algorithm of the catalogue; name Paxos.java or"
+                            + " dev.earshot.protocols.consensus.Paxos",
+                    sample(folder, name));
+        }
+        assertThat(sample(folder, "dev.earshot.protocols.consensus.Paxos").out())
+                .contains(" from the catalogue");
     }
 
     @Tag("medium")

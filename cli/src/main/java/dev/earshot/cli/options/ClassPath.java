@@ -85,11 +85,7 @@ public final class ClassPath {
         Optional<Compilation> alone = code.compileWithoutProjectClasses(console);
         boolean isDependent = code.needsProjectClasses(alone, console);
         StaleClassCheck staleness = new StaleClassCheck(
-                console,
-                code.project(),
-                precompiled.keySet(),
-                isDependent ? List.copyOf(sources.values()) : List.of(),
-                isOfBuild);
+                console, code.project(), precompiled.keySet(), List.copyOf(sources.values()), isDependent, isOfBuild);
         Map<Path, String> places = new LinkedHashMap<>();
         Optional<Compilation> compilation = isDependent ? code.compileWithProjectClasses(console) : alone;
         compilation.ifPresent(

@@ -32,7 +32,7 @@ public final class ClassPathOption {
     @Option(names = "--launcher", hidden = true, description = "The word with which printed commands begin.")
     String launcher;
 
-    /** For the Maven plugin: the user has not chosen its class path, so outdated classes of the project are refused. */
+    /** For the Maven plugin: the user has not chosen its class path, and it has just compiled the module. */
     @Option(names = "--of-build", hidden = true, description = "The class path is that of the project's build.")
     boolean isOfBuild;
 
@@ -123,7 +123,7 @@ public final class ClassPathOption {
         return including(console, List.of(protocol)).get(console);
     }
 
-    /** Finds the code. If a project's script started the command, and more than sources are named, it builds the project. */
+    /** Finds the code. If a project's script started the command, it builds the project. */
     public CodeLocation locate(Console console) {
         Optional<Path> scripted =
                 Console.property("earshot.project").map(Path::of).map(console::resolve);
@@ -134,7 +134,7 @@ public final class ClassPathOption {
                 ? defaults
                 : entries(text == null ? LauncherScript.classPath().orElse(null) : text);
         Optional<Project> project = path.stream().allMatch(SourceFile::isNamedBy)
-                ? scripted.map(Project::at).or(() -> Project.around(console))
+                ? scripted.map(Project::ofScript).or(() -> Project.around(console))
                 : Optional.empty();
         CodeLocation code =
                 new CodeLocation(Stream.concat(sources.stream(), path.stream()).toList(), project);

@@ -39,17 +39,20 @@ public record CodeLocation(List<String> entries, Optional<Project> project) {
 
     /** The inverse of {@link #arguments}. */
     public static CodeLocation parse(List<String> arguments) {
+        boolean isOfScript = Boolean.parseBoolean(arguments.get(1));
         return new CodeLocation(
-                arguments.subList(1, arguments.size()),
+                arguments.subList(2, arguments.size()),
                 Optional.of(arguments.get(0))
                         .filter(root -> !root.equals("-"))
                         .map(Path::of)
-                        .map(Project::at));
+                        .map(isOfScript ? Project::ofScript : Project::at));
     }
 
     /** The location as arguments for a child process in the same working directory. */
     public List<String> arguments() {
-        return Stream.concat(Stream.of(project.map(it -> it.root().toString()).orElse("-")), entries.stream())
+        String root = project.map(it -> it.root().toString()).orElse("-");
+        boolean isOfScript = project.filter(Project::isOfScript).isPresent();
+        return Stream.concat(Stream.of(root, String.valueOf(isOfScript)), entries.stream())
                 .toList();
     }
 

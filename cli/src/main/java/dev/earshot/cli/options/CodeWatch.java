@@ -3,6 +3,9 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.sources.Compilation;
 import dev.earshot.cli.sources.CompilationException;
+import dev.earshot.cli.sources.Project;
+import dev.earshot.cli.sources.ProjectBuild;
+import dev.earshot.cli.sources.ProjectLibraries;
 import dev.earshot.cli.sources.SourceFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,8 +52,26 @@ public final class CodeWatch {
         compiled.ifPresent(Compilation::classes);
     }
 
-    /** Returns when the class files are others, or the sources compile to something else. */
+    /**
+     * Returns when the class files are others, or the sources compile to something else. A project's script has then asked the
+     * build again for its libraries.
+     */
     public void awaitChange() throws InterruptedException {
+        awaitOtherCode();
+        Optional<Project> project = code.project().filter(Project::isOfScript).filter(CodeWatch::mayHaveLibraries);
+        if (project.isPresent()) {
+            // the user's own build may still be writing, and may have taken other libraries
+            ClassPathSnapshot.settled(List.copyOf(code.places(console).keySet()));
+            ProjectBuild.update(project.get().root(), false, console);
+        }
+    }
+
+    private static boolean mayHaveLibraries(Project project) {
+        ProjectLibraries libraries = ProjectLibraries.of(project);
+        return !libraries.isKnown() || libraries.exceedsEarshot();
+    }
+
+    private void awaitOtherCode() throws InterruptedException {
         if (compiled.isEmpty()) {
             classes.awaitChange();
             return;

@@ -66,9 +66,8 @@ final class MavenAdvice {
             text.append(addition("properties", BuildTool.MAVEN.versionLine()));
         }
         text.append(repository("repositories", "repository"));
-        if (isBound || !provesInTests) {
-            text.append(repository("pluginRepositories", "pluginRepository"));
-        }
+        // the script calls a goal of the plugin, also if the build does not
+        text.append(repository("pluginRepositories", "pluginRepository"));
         if (!anyHas("dependencies/dependency[groupId='dev.earshot']")) {
             text.append(addition("dependencies", element("dependency", coordinates("earshot-specs"))));
         }

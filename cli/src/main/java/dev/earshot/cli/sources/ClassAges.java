@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,12 +18,14 @@ final class ClassAges {
     private final Map<Path, FileTimes> inputs = new TreeMap<>();
     private final Map<Path, FileTimes> oldestInFolder = new TreeMap<>();
 
-    ClassAges(Project project) {
+    /** @param libraries jars and folders that count as inputs, beside those that the script has recorded */
+    ClassAges(Project project, List<Path> libraries) {
         this.project = project;
         Stream.of(
                         project.compilerInputs(),
                         project.sourceFolders(),
-                        ProjectLibraries.of(project).all())
+                        ProjectLibraries.of(project).all(),
+                        libraries)
                 .flatMap(List::stream)
                 .forEach(input -> inputs.put(input, FileTimes.of(input)));
         for (Path folder : project.classFolders()) {
@@ -61,13 +64,12 @@ final class ClassAges {
                 .toList();
     }
 
-    /** Whether all classes in the first folder are newer than the sources of the module that has the second. */
-    boolean isNewerThanSources(Path classes, Path ofModule) {
-        Path sources = project.moduleOf(ofModule).resolve(Project.SOURCES);
+    /** Whether all classes in the folder are newer than the inputs that the filter accepts. */
+    boolean isNewerThan(Path classes, Predicate<Path> counts) {
         FileTimes oldest = oldestInFolder.get(classes);
         return oldest == null
                 || inputs.entrySet().stream()
-                        .filter(input -> input.getKey().startsWith(sources))
+                        .filter(input -> counts.test(input.getKey()))
                         .noneMatch(input -> input.getValue().isAfter(oldest));
     }
 }

@@ -37,9 +37,11 @@ public final class Project {
     private final String classesInModule;
     private final List<Path> classFolders;
     private final List<Path> buildInputs;
+    private final boolean isOfScript;
 
-    private Project(Path root, int maxEntries) {
+    private Project(Path root, int maxEntries, boolean isOfScript) {
         this.root = root;
+        this.isOfScript = isOfScript;
         this.tree = FileTree.below(root, maxEntries);
         this.classesInModule = usesGradle() ? GRADLE_CLASSES : MAVEN_CLASSES;
         this.classFolders = folders(classesInModule);
@@ -48,8 +50,17 @@ public final class Project {
 
     /** The project with this root folder. */
     public static Project at(Path root) {
+        return at(root, false);
+    }
+
+    /** The same for a command that the project's script has started, and that has {@linkplain ProjectBuild asked its build}. */
+    public static Project ofScript(Path root) {
+        return at(root, true);
+    }
+
+    private static Project at(Path root, boolean isOfScript) {
         try {
-            return new Project(root.toRealPath(), Integer.MAX_VALUE);
+            return new Project(root.toRealPath(), Integer.MAX_VALUE, isOfScript);
         } catch (IOException e) {
             throw new InputException("the project '" + root + "' cannot be opened: " + Recordings.why(e), e);
         }
@@ -80,7 +91,7 @@ public final class Project {
         Path start = directory.toAbsolutePath().normalize();
         Path root = null;
         for (Path folder = start; folder != null; folder = folder.getParent()) {
-            if (root == null ? hasBuild(folder) : hasModule(folder, root)) {
+            if (root == null ? hasBuild(folder) : isMarkedRoot(folder) || hasModule(folder, root)) {
                 if (!folder.equals(start) && isForeign(folder, start, console)) {
                     break;
                 }
@@ -93,7 +104,7 @@ public final class Project {
         if (root == null || FileTree.isEarshotClone(root)) {
             return Optional.empty();
         }
-        Project project = new Project(root, MAX_ENTRIES);
+        Project project = new Project(root, MAX_ENTRIES, false);
         if (!project.tree.isComplete()) {
             Screen.printError(
                     console,
@@ -126,6 +137,11 @@ public final class Project {
         return buildsIn(folder).findAny().isPresent();
     }
 
+    /** Maven 4 finds modules that no pom lists. */
+    private static boolean isMarkedRoot(Path folder) {
+        return hasBuild(folder) && hasAny(folder, List.of(".earshot/repository", ".mvn"));
+    }
+
     private static boolean hasModule(Path folder, Path module) {
         if (hasAny(folder, GRADLE_SETTINGS) && hasAny(module, GRADLE_BUILDS)) {
             return true;
@@ -146,7 +162,12 @@ public final class Project {
 
     /** The project as its files are now. */
     Project reopened() {
-        return new Project(root, Integer.MAX_VALUE);
+        return new Project(root, Integer.MAX_VALUE, isOfScript);
+    }
+
+    /** Whether the project's script has started this command. */
+    public boolean isOfScript() {
+        return isOfScript;
     }
 
     /** The folder of the outermost build file. */
@@ -208,11 +229,6 @@ public final class Project {
         return moduleOf(classes).resolve(Path.of(classesInModule).getName(0));
     }
 
-    /** The inverse of {@link #resultsOf}. */
-    Path classesIn(Path results) {
-        return results.resolveSibling(classesInModule);
-    }
-
     /** Whether the path is a folder of classes, or a jar that the build has made of one. */
     boolean isBuilt(Path place) {
         return classFolders.contains(place)
@@ -245,7 +261,7 @@ public final class Project {
     }
 
     private boolean isBuildInput(Path file) {
-        return choosesLibraries(file)
+        return isBuildFile(file)
                 || tree.isBelow("src/main", file)
                 || (SourceFile.isNamedBy(file.toString()) && !tree.isBelow("src/test", file));
     }
@@ -288,21 +304,7 @@ public final class Project {
         return List.copyOf(folders);
     }
 
-    /** The files that decide which libraries the modules have. */
-    List<Path> buildFiles() {
-        return Stream.concat(
-                        buildInputs.stream().filter(this::choosesLibraries),
-                        Stream.of(root.resolve(".mvn/maven.config")).filter(Files::isRegularFile))
-                .toList();
-    }
-
-    private boolean choosesLibraries(Path file) {
-        return isBuildFile(file)
-                || tree.isBelow("buildSrc", file)
-                || Stream.of(".versions.toml", ".lockfile").anyMatch(file.toString()::endsWith);
-    }
-
-    private static boolean isBuildFile(Path file) {
+    static boolean isBuildFile(Path file) {
         return file.endsWith(POM)
                 || Stream.of(".gradle", ".gradle.kts", "gradle.properties").anyMatch(file.toString()::endsWith);
     }

@@ -2,44 +2,52 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Screen;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Compiles a project with its own build tool, which only the project's script asks for. A stamp file describes the inputs,
- * libraries and classes of the last build, one path a line. The classes count since somebody else may compile in between.
+ * Lets a project's own build tool compile it and name its libraries, in one call. Only the build knows its inputs, so the
+ * project's script asks it for every command.
  */
 public final class ProjectBuild {
-    /** Stands in a stamp like a path, so that a failed build is repeated. */
-    private static final String UNFINISHED = ".earshot/target/unfinished";
+    private static final String GRADLE_SCRIPT = "class-path.gradle";
+    private static final String ANSWER_SUFFIX = ".module";
 
     private final Project project;
-    private final Path stamp;
+    private final Console console;
+    private final Path work;
+    private final Path log;
+    private final BuildCommand command;
 
-    ProjectBuild(Project project) {
+    private ProjectBuild(Project project, Console console) throws IOException {
         this.project = project;
-        this.stamp = project.root().resolve(".earshot/target/compiled");
+        this.console = console;
+        this.work = project.root().resolve(".earshot/target");
+        this.log = work.resolve("compile.log");
+        String version = resource("/dev/earshot/cli/project/version").strip();
+        this.command = BuildCommand.of(
+                project,
+                "-B -q compile dev.earshot:earshot-maven-plugin:" + version + ":class-path",
+                "-q -I .earshot/target/" + GRADLE_SCRIPT + " earshotClassPath");
     }
 
     /**
-     * Asks the build for the libraries if a build file has changed. Commands that start together take turns.
+     * Builds the project, and records its {@link ProjectLibraries}. Commands that start together take turns.
      *
-     * @param compiles whether to compile the project first, unless it is as the last build has left it
-     * @throws InputException if that fails; the tool's output is then on stderr
+     * @param isRequired false if the command can go on after a failed build, with the project's sources alone
+     * @throws InputException if a required build fails; the tool's output is then on stderr
      */
-    public static void update(Path root, boolean compiles, Console console) {
+    public static void update(Path root, boolean isRequired, Console console) {
         Path work = root.resolve(".earshot/target");
         if (!Files.isDirectory(root)) {
             throw new InputException(
@@ -48,13 +56,9 @@ public final class ProjectBuild {
         try (FileChannel turn = FileChannel.open(
                 Files.createDirectories(work).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             await(turn);
-            Project project = Project.at(root);
-            ProjectBuild build = new ProjectBuild(project);
-            boolean knowsLibraries = ProjectLibraries.of(project).isCurrent();
-            if (compiles && (!build.isCurrent() || project.classFolders().isEmpty())) {
-                build.compile(knowsLibraries, console);
-            } else if (!knowsLibraries) {
-                ClassPathQuery.ask(root, console);
+            ProjectBuild build = new ProjectBuild(Project.at(root), console);
+            if (!build.succeeds()) {
+                build.fail(isRequired);
             }
         } catch (IOException e) {
             throw new InputException(
@@ -70,140 +74,75 @@ public final class ProjectBuild {
         }
     }
 
-    /** Whether all is as the last build by the script has left it. */
-    boolean isCurrent() {
-        try {
-            return Files.exists(stamp) && stamped().equals(withResults(inputs()));
-        } catch (IOException e) {
-            return false;
-        }
+    private boolean succeeds() throws IOException {
+        console.err().println("earshot: compiling the project");
+        return project.usesGradle() ? succeedsWithGradle() : succeedsWithMaven();
     }
 
-    private void compile(boolean knowsLibraries, Console console) throws IOException {
-        console.err().println("earshot: compiling the project");
-        Map<String, String> last = stamped();
-        if (!project.usesGradle()) {
-            deleteOutdatedClasses(last);
+    /** Gradle compares contents, and needs no help. */
+    private boolean succeedsWithGradle() throws IOException {
+        Files.writeString(work.resolve(GRADLE_SCRIPT), resource(GRADLE_SCRIPT));
+        Instant begun = now();
+        return record(call(), begun);
+    }
+
+    private boolean succeedsWithMaven() throws IOException {
+        MavenStamp stamp = new MavenStamp(work.resolve("compiled"));
+        stamp.touchBackdated(project.buildInputs());
+        Instant begun = now();
+        List<BuildModule> modules = call();
+        if (stamp.deleteOutdatedClasses(modules, begun)) {
+            modules = call();
         }
-        touchBackdated(last);
-        Map<String, String> before = inputs();
-        // the stamp of a failed build still tells what has changed since
-        Map<String, String> begun = withResults(before);
-        begun.put(UNFINISHED, "");
-        write(begun);
-        BuildCommand command = BuildCommand.of(project, "-B -q compile", "-q classes");
-        Path log = stamp.resolveSibling("compile.log");
-        if (!command.succeeds(log)) {
+        if (!modules.isEmpty()) {
+            stamp.write(modules, begun);
+        }
+        return record(modules, begun);
+    }
+
+    /** The time by the clock of the project's file system. */
+    private Instant now() throws IOException {
+        return FileTimes.of(Files.writeString(log, "\n")).written();
+    }
+
+    /** The modules; none if the build fails, or gives no answer. */
+    private List<BuildModule> call() throws IOException {
+        Path answers = Files.createDirectories(work.resolve("modules"));
+        for (Path old : FileTree.withSuffix(answers, ANSWER_SUFFIX)) {
+            Files.delete(old);
+        }
+        List<BuildModule> modules = new ArrayList<>();
+        if (command.succeeds(log)) {
+            for (Path answer : FileTree.withSuffix(answers, ANSWER_SUFFIX)) {
+                modules.add(BuildModule.read(answer));
+            }
+            if (modules.isEmpty()) {
+                Files.writeString(log, "the build has named no module\n", StandardOpenOption.APPEND);
+            }
+        }
+        return modules;
+    }
+
+    private boolean record(List<BuildModule> modules, Instant begun) throws IOException {
+        ProjectLibraries.write(project.reopened(), begun, modules);
+        return !modules.isEmpty();
+    }
+
+    private void fail(boolean isRequired) throws IOException {
+        if (isRequired) {
             Files.copy(log, console.err());
             throw new InputException("compiling the project failed, see above; the same by hand, in '"
                     + FileTree.shown(project.root(), console.directory()) + "': " + command.line());
         }
-        if (!knowsLibraries) {
-            ClassPathQuery.ask(project.root(), console);
+        Screen.printError(
+                console,
+                "warning: compiling the project failed, see '" + FileTree.shown(log, console.directory())
+                        + "'; until it succeeds, an algorithm that needs a library is refused");
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(ProjectBuild.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-        write(new ProjectBuild(project.reopened()).withResults(before));
-    }
-
-    /**
-     * Maven compares a source only with its own class, and so can keep a class that holds an old constant. Gradle compares
-     * contents, and needs no help.
-     */
-    private void deleteOutdatedClasses(Map<String, String> last) throws IOException {
-        Map<String, String> now = withResults(inputs());
-        ProjectLibraries libraries = ProjectLibraries.of(project);
-        List<Path> jars = libraries.all();
-        // a change outside the modules, or of a library, may affect any module
-        List<Optional<Path>> changedModules = Stream.concat(last.keySet().stream(), now.keySet().stream())
-                .filter(name -> !name.equals(UNFINISHED))
-                .filter(name -> !Objects.equals(last.get(name), now.get(name)))
-                .map(project.root()::resolve)
-                .map(path -> project.classFolderOf(path).filter(module -> !jars.contains(path)))
-                .distinct()
-                .toList();
-        // without a stamp, only the times tell
-        List<Path> suspects = last.isEmpty() ? new ClassAges(project).doubtfulFolders() : project.classFolders();
-        for (Path classes : suspects) {
-            if (libraries.isInBuild(classes)
-                    && changedModules.stream()
-                            .anyMatch(module -> module.isEmpty() || libraries.mayUse(classes, module.get()))) {
-                for (Path file : FileTree.withSuffix(classes, ".class")) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
-    }
-
-    /** Maven's generators go by times, so they would skip a changed input that came with an old one, as by {@code rsync -a}. */
-    private void touchBackdated(Map<String, String> last) throws IOException {
-        if (last.isEmpty()) {
-            return;
-        }
-        FileTime built = Files.getLastModifiedTime(stamp);
-        for (Path input : project.buildInputs()) {
-            if (Files.getLastModifiedTime(input).compareTo(built) <= 0
-                    && !content(input).equals(last.get(name(input)))) {
-                Files.setLastModifiedTime(input, FileTime.from(Instant.now()));
-            }
-        }
-    }
-
-    private Map<String, String> inputs() throws IOException {
-        Map<String, String> inputs = new TreeMap<>();
-        for (Path input : Stream.concat(project.buildInputs().stream(), project.buildFiles().stream())
-                .toList()) {
-            inputs.put(name(input), content(input));
-        }
-        return inputs;
-    }
-
-    /** Adds what a build writes or fetches. */
-    private Map<String, String> withResults(Map<String, String> inputs) {
-        Map<String, String> all = new TreeMap<>(inputs);
-        for (Path classes : project.classFolders()) {
-            all.put(name(classes), times(classes));
-        }
-        for (Path library : ProjectLibraries.of(project).all()) {
-            all.putIfAbsent(name(library), times(library));
-        }
-        return all;
-    }
-
-    private static String content(Path input) throws IOException {
-        return ContentHash.of(input) + " " + Files.getLastModifiedTime(input);
-    }
-
-    /** A hash of the times and sizes of a jar, or of the class files in a folder. */
-    private static String times(Path place) {
-        List<Path> files = Files.isDirectory(place) ? FileTree.withSuffix(place, ".class") : List.of(place);
-        return ContentHash.of(files.stream()
-                .map(file -> place.relativize(file) + " " + FileTimes.of(file).written() + " "
-                        + file.toFile().length())
-                .toList()
-                .toString());
-    }
-
-    private String name(Path path) {
-        return (path.startsWith(project.root()) ? project.root().relativize(path) : path).toString();
-    }
-
-    /** Empty if there is no stamp, or it is damaged or in another format. */
-    private Map<String, String> stamped() throws IOException {
-        Map<String, String> states = new TreeMap<>();
-        if (Files.exists(stamp)) {
-            new String(Files.readAllBytes(stamp), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(line -> line.split("\t", 2))
-                    .filter(words -> words.length == 2 && words[1].indexOf('\0') < 0)
-                    .forEach(words -> states.put(words[1], words[0]));
-        }
-        return states;
-    }
-
-    private void write(Map<String, String> states) throws IOException {
-        Files.write(
-                stamp,
-                states.entrySet().stream()
-                        .map(state -> state.getValue() + "\t" + state.getKey())
-                        .toList());
     }
 }

@@ -2,7 +2,6 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -13,21 +12,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a project's classes are those of its sources. They are doubted unless one of three things shows it:
+ * Decides whether a project's classes are those of its sources. They are doubted unless one of these things shows it:
  *
  * <ol>
  *   <li>no input is newer than any class ({@link ClassAges});
- *   <li>the inputs and classes are as the project's script has left them ({@link ProjectBuild});
+ *   <li>the inputs and classes are as the project's script has left them ({@link ProjectLibraries});
+ *   <li>in Maven's plugin, the times are those of an incremental build that has missed nothing;
  *   <li>the sources compile to the same class files ({@link SourceComparison}).
  * </ol>
  *
- * <p>The third accepts what an incremental build has rightly kept. A build into empty folders always gives the first.
+ * <p>The last accepts what an incremental build has rightly kept. A build into empty folders always gives the first.
  */
 final class ProjectClassCheck {
     private final Console console;
     private final Project project;
     private final List<Path> places;
     private final List<Path> named;
+    private final boolean areOfBuild;
     private final Set<Comparison> passed = new HashSet<>();
 
     /** A class that was compared with the sources when they had these times. */
@@ -36,8 +37,10 @@ final class ProjectClassCheck {
     /**
      * @param places the folders and jars that the command loads, apart from the project's libraries
      * @param named the source files that the command has compiled against those
+     * @param areOfBuild whether a build has chosen the places, and not the user
      */
-    ProjectClassCheck(Console console, Project project, List<Path> places, List<Path> named) {
+    ProjectClassCheck(Console console, Project project, List<Path> places, List<Path> named, boolean areOfBuild) {
+        this.areOfBuild = areOfBuild;
         this.console = console;
         this.project = project;
         this.places = places;
@@ -46,7 +49,7 @@ final class ProjectClassCheck {
 
     /** Why the class, or one that it uses, may be outdated, and what to do; empty if all are current. */
     Optional<String> doubt(Class<?> type) {
-        List<Path> changed = new ClassAges(project).changedInputs();
+        List<Path> changed = new ClassAges(project, librariesOfBuild()).changedInputs();
         Comparison comparison =
                 new Comparison(type, changed.stream().map(FileTimes::of).toList());
         if (changed.isEmpty() || passed.contains(comparison)) {
@@ -54,21 +57,17 @@ final class ProjectClassCheck {
         }
         // in the workbench, sources may have been added since the project was opened
         Project now = project.reopened();
-        ClassAges ages = new ClassAges(now);
+        ClassAges ages = new ClassAges(now, librariesOfBuild());
         List<Path> uncompiled = ages.uncompiledSources().stream()
                 .filter(source ->
                         now.classFolderOf(source).filter(places::contains).isPresent())
                 .toList();
-        if (isBuiltByScript(type, now)
+        ProjectLibraries recorded = ProjectLibraries.of(now);
+        if ((recorded.isKnown() && recorded.folderOutsideBuild(type).isEmpty() && recorded.isUnchanged() && !areOfBuild)
+                || (areOfBuild && looksJustBuilt(type, ages))
                 || new SourceComparison(now, uncompiled, named).givesClassesOf(type, libraries(type))) {
             passed.add(comparison);
             return Optional.empty();
-        }
-        Optional<Path> missing = ProjectLibraries.of(now).missing();
-        if (uncompiled.isEmpty() && missing.isPresent()) {
-            return Optional.of("the project's library " + quoted(missing.get())
-                    + " is missing, so its classes cannot be compared with its sources; run ./earshot in the project,"
-                    + " which asks the build for the libraries again");
         }
         Path cause = Stream.of(uncompiled, ages.changedInputs(), changed)
                 .flatMap(List::stream)
@@ -78,24 +77,31 @@ final class ProjectClassCheck {
     }
 
     /**
-     * Whether the times are as an incremental build leaves them that has just compiled the module of this class: that
-     * module is newer than the sources of all modules on the class path, and each of those is newer than its own.
+     * Whether each module on the class path is newer than all that it may use: the libraries, and the sources of those
+     * modules. No other module can use that of this class. So a build with a compiler of its own keeps working.
      */
-    boolean looksJustBuilt(Class<?> type) {
-        ClassAges ages = new ClassAges(project);
-        Optional<Path> own = ClassOrigin.location(type);
-        return project.classFolders().stream()
+    private boolean looksJustBuilt(Class<?> type, ClassAges ages) {
+        List<Path> modules = project.classFolders().stream()
                 .filter(module -> places.stream().anyMatch(place -> place.startsWith(project.resultsOf(module))))
-                .allMatch(module ->
-                        ages.isNewerThanSources(module, module) && ages.isNewerThanSources(own.orElse(module), module));
+                .toList();
+        Optional<Path> own = ClassOrigin.location(type);
+        List<Path> libraries = librariesOfBuild();
+        return modules.stream()
+                .allMatch(module -> ages.isNewerThan(
+                        module,
+                        input -> libraries.contains(input)
+                                || (!Project.isBuildFile(input)
+                                        && project.classFolderOf(input)
+                                                .filter(modules::contains)
+                                                .filter(other ->
+                                                        other.equals(module) || !own.equals(Optional.of(other)))
+                                                .isPresent())));
     }
 
-    private static boolean isBuiltByScript(Class<?> type, Project project) {
-        ProjectLibraries libraries = ProjectLibraries.of(project);
-        return CodeIdentity.places(type).stream()
-                        .filter(project.classFolders()::contains)
-                        .allMatch(libraries::isInBuild)
-                && new ProjectBuild(project).isCurrent();
+    private List<Path> librariesOfBuild() {
+        return places.stream()
+                .filter(place -> areOfBuild && !project.isBuilt(place))
+                .toList();
     }
 
     /** What a compiler needs beside the project's sources. */

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,91 +23,91 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The class path of each module, as the project's script has last learnt it from the build. Its file begins with a hash of
- * the build files, and counts only for those. Each further line has a module's folder of classes, a tab and one entry.
+ * The class path of each module, as the project's script has last learnt it from the build. Its file begins with the time at
+ * which that build began. Each further line has a module's folder of classes, a tab and one entry.
  */
 public final class ProjectLibraries {
     private static final String FILE = ".earshot/target/libraries";
 
     private final Project project;
-    private final boolean isKnown;
     private final Map<Path, List<Path>> byModule = new TreeMap<>();
+    private Instant begun = Instant.MIN;
 
     private ProjectLibraries(Project project) {
         this.project = project;
-        this.isKnown = read();
-        if (!isKnown) {
+        try {
+            read();
+        } catch (IOException | InvalidPathException | DateTimeParseException e) {
             byModule.clear();
         }
     }
 
-    /** The libraries of the project; none if the script has not asked the present build. */
+    /** The libraries of the project; none unless the script's last build has succeeded. */
     public static ProjectLibraries of(Project project) {
         return new ProjectLibraries(project);
     }
 
-    private boolean read() {
-        try {
-            List<String> lines = Files.readAllLines(project.root().resolve(FILE));
-            for (String line : lines) {
-                String[] words = line.split("\t", 2);
-                if (words.length == 2) {
-                    byModule.computeIfAbsent(project.root().resolve(words[0]), module -> new ArrayList<>())
-                            .add(project.root().resolve(words[1]));
-                }
+    private void read() throws IOException {
+        for (String line : Files.readAllLines(project.root().resolve(FILE))) {
+            String[] words = line.split("\t", 2);
+            if (words.length == 2) {
+                byModule.computeIfAbsent(Path.of(words[0]), module -> new ArrayList<>())
+                        .add(Path.of(words[1]));
+            } else {
+                begun = Instant.parse(line);
             }
-            return !lines.isEmpty() && lines.get(0).equals(key(project));
-        } catch (IOException | InvalidPathException e) {
-            return false;
         }
     }
 
-    /** Stores the class paths, by the modules' folders of classes. Paths in the project still hold when it is moved. */
-    static void write(Project project, String key, Map<Path, List<Path>> classPaths) throws IOException {
+    /** Stores the class paths. Each begins with the module's own classes. */
+    static void write(Project project, Instant begun, List<BuildModule> modules) throws IOException {
+        // a build may name a module by where its link leads
+        Map<Path, Path> byRealPath = new HashMap<>();
+        for (Path folder : project.classFolders()) {
+            byRealPath.put(folder.toRealPath(), folder);
+        }
+        List<String> lines = new ArrayList<>(List.of(begun.toString()));
+        for (BuildModule module : modules) {
+            Path own = byRealPath.getOrDefault(module.classes(), module.classes());
+            Stream.concat(Stream.of(own), module.libraries().stream())
+                    .forEach(entry -> lines.add(own + "\t" + byRealPath.getOrDefault(entry, entry)));
+        }
         Path root = project.root();
-        List<String> lines = new ArrayList<>(List.of(key));
-        classPaths.forEach((module, entries) -> entries.forEach(entry ->
-                lines.add(root.relativize(module) + "\t" + (entry.startsWith(root) ? root.relativize(entry) : entry))));
-        // the installed command reads the file without waiting for its turn
+        // other commands read the file without waiting for their turn
         Path fresh = Files.write(root.resolve(FILE + ".new"), lines);
         Files.move(fresh, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** A hash of the build files, and of the names of the project's own jars: a build may take all jars of a folder. */
-    static String key(Project project) throws IOException {
-        StringBuilder lines = new StringBuilder();
-        for (Path file : project.buildFiles()) {
-            lines.append(ContentHash.of(file))
-                    .append(project.root().relativize(file))
-                    .append('\n');
-        }
-        project.tree().files().stream()
-                .filter(file -> file.toString().endsWith(".jar"))
-                .forEach(jar -> lines.append(project.root().relativize(jar)).append('\n'));
-        return ContentHash.of(lines.toString());
+    /** Whether the script's last build has succeeded. */
+    public boolean isKnown() {
+        return !byModule.isEmpty();
     }
 
-    /** Whether the present build was asked, and the libraries that it named are still there. */
-    boolean isCurrent() {
-        return isKnown && missing().isEmpty();
+    /** Whether a module uses a library that Earshot does not have itself. */
+    public boolean exceedsEarshot() {
+        List<Path> own = ofEarshot().stream().map(Path::getFileName).toList();
+        return all().stream().anyMatch(library -> Files.isDirectory(library) || !own.contains(library.getFileName()));
     }
 
-    /** A library that the build has named, and that is no longer there. */
-    Optional<Path> missing() {
-        return recorded().filter(library -> !Files.exists(library)).findFirst();
+    /** A folder of the project that this class uses, and into which that build does not compile. */
+    Optional<Path> folderOutsideBuild(Class<?> type) {
+        return CodeIdentity.places(type).stream()
+                .filter(place -> project.classFolders().contains(place) && !byModule.containsKey(place))
+                .findFirst();
     }
 
-    /** False if the build is known to leave out the module with this folder of classes. */
-    boolean isInBuild(Path module) {
-        return !isKnown || byModule.containsKey(module);
+    /** Whether no input has changed since that build began, and no result since it ended. */
+    boolean isUnchanged() {
+        Instant ended = FileTimes.of(project.root().resolve(FILE)).placed();
+        Stream<Path> inputs = Stream.concat(project.buildInputs().stream(), project.sourceFolders().stream());
+        Stream<Path> results = Stream.concat(
+                Stream.concat(project.generatedSources().stream(), all().stream()),
+                project.classFolders().stream().flatMap(folder -> FileTree.withSuffix(folder, ".class").stream()));
+        return inputs.noneMatch(input -> FileTimes.of(input).placed().isAfter(begun))
+                && results.noneMatch(result -> FileTimes.of(result).placed().isAfter(ended));
     }
 
-    /** Whether the first module may use classes of the second, or is the second. */
-    boolean mayUse(Path module, Path other) {
-        return !isKnown || classPath(module).anyMatch(entry -> entry.startsWith(project.resultsOf(other)));
-    }
-
-    /** The jars and folders that any module uses, without the project's own classes. */
+    /** The jars and folders that any module uses, without the classes in the project's usual folders. */
     public List<Path> all() {
         return recorded().filter(Files::exists).toList();
     }
@@ -156,10 +159,7 @@ public final class ProjectLibraries {
     }
 
     private Stream<Path> recorded() {
-        return byModule.keySet().stream()
-                .flatMap(this::classPath)
-                .distinct()
-                .filter(entry -> !byModule.containsKey(entry) && !project.isBuilt(entry));
+        return byModule.keySet().stream().flatMap(this::classPath).distinct().filter(entry -> !project.isBuilt(entry));
     }
 
     private Stream<Path> classPath(Path module) {

@@ -3,19 +3,15 @@ package dev.earshot.cli.sources;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.lockstep.CodeIdentity;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,38 +40,7 @@ final class SourceComparison {
 
     /** @param libraries the class path without the project's classes */
     boolean givesClassesOf(Class<?> type, List<Path> libraries) {
-        List<Class<?>> used = CodeIdentity.classes(type).stream()
-                .filter(each -> each.getClassLoader() == type.getClassLoader())
-                .filter(each -> ClassOrigin.location(each)
-                        .filter(place -> Files.isDirectory(place) && !libraries.contains(place))
-                        .isPresent())
-                .toList();
-        TrialCompilation trial = trial(used, libraries);
-        Set<String> open =
-                new TreeSet<>(used.stream().map(SourceComparison::fileOf).toList());
-        open.add(fileOf(type));
-        Set<String> equal = new HashSet<>();
-        Set<List<String>> tried = new HashSet<>();
-        while (!open.isEmpty()) {
-            // modules may be compiled with different options
-            Optional<List<String>> options = open.stream()
-                    .flatMap(file -> TrialCompilation.optionsOf(loaded(type, file)).stream())
-                    .filter(candidate -> !tried.contains(candidate))
-                    .findFirst();
-            if (options.isEmpty()) {
-                return false;
-            }
-            tried.add(options.get());
-            trial.run(options.get())
-                    .forEach((file, content) -> (Arrays.equals(content, loaded(type, file)) ? equal : open).add(file));
-            open.removeAll(equal);
-        }
-        return generated.stream().noneMatch(source -> isUsedAndOutdated(source, equal));
-    }
-
-    private TrialCompilation trial(List<Class<?>> used, List<Path> libraries) {
-        Set<Path> units = new LinkedHashSet<>();
-        used.forEach(each -> sourceOf(each).ifPresent(units::add));
+        Set<Path> units = unitsOf(type, libraries);
         List<Path> roots = Stream.of(
                         units.stream().map(SourceFile::read).map(SourceFile::root),
                         project.sourceRoots().stream(),
@@ -83,9 +48,31 @@ final class SourceComparison {
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
+        Set<String> required = Stream.concat(Stream.of(type), used(type, libraries).stream())
+                .map(SourceComparison::fileOf)
+                .collect(Collectors.toSet());
+        return new TrialCompilation(units, roots, libraries)
+                .gives(type, required)
+                .filter(equal -> generated.stream().noneMatch(source -> isUsedAndOutdated(source, equal)))
+                .isPresent();
+    }
+
+    /** The sources from which the compiler finds all others that the class needs. */
+    Set<Path> unitsOf(Class<?> type, List<Path> libraries) {
+        Set<Path> units = new LinkedHashSet<>();
+        used(type, libraries).forEach(each -> sourceOf(each).ifPresent(units::add));
         units.addAll(secondaryClassesBeside(units));
         units.addAll(uncompiled);
-        return new TrialCompilation(units, roots, libraries);
+        return units;
+    }
+
+    private static List<Class<?>> used(Class<?> type, List<Path> libraries) {
+        return CodeIdentity.classes(type).stream()
+                .filter(each -> each.getClassLoader() == type.getClassLoader())
+                .filter(each -> ClassOrigin.location(each)
+                        .filter(place -> Files.isDirectory(place) && !libraries.contains(place))
+                        .isPresent())
+                .toList();
     }
 
     /** The source with the name and package that the class file states. A copy elsewhere in the project comes last. */
@@ -125,14 +112,5 @@ final class SourceComparison {
 
     private static String fileOf(Class<?> type) {
         return ClassPathLoader.fileOf(type.getName());
-    }
-
-    /** The class file as the command sees it; empty if there is none. */
-    private static byte[] loaded(Class<?> type, String file) {
-        try (InputStream in = type.getResourceAsStream("/" + file)) {
-            return in == null ? new byte[0] : in.readAllBytes();
-        } catch (IOException e) {
-            return new byte[0];
-        }
     }
 }

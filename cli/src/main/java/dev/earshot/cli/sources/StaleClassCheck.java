@@ -2,7 +2,6 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.Screen;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.loading.ProtocolScanner;
@@ -12,22 +11,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares class files with their sources. Outdated classes of a project are refused, unless the user has chosen them with
- * {@code --classpath}. Outside a project there are only warnings: a source is then a file nearby with the right name and package.
+ * Refuses classes that may not be those of their sources. Outside a project, a source is a file nearby with the right name and
+ * package.
  */
 public final class StaleClassCheck {
-    private static final int MAX_ENTRIES = 5_000;
+    static final int MAX_ENTRIES = 5_000;
 
     /** From a folder of classes or a jar to its sources, the likeliest first. */
     private static final List<String> ROOTS = List.of(
@@ -42,61 +42,100 @@ public final class StaleClassCheck {
     private final Console console;
     private final Optional<Project> project;
     private final List<Path> places;
-    private final List<Path> dependentSources;
+    private final List<Path> named;
+    private final boolean areDependent;
     private final boolean areOfBuild;
     private final Map<Path, Optional<ProjectClassCheck>> projectChecks = new HashMap<>();
-    private final Set<String> warned = new HashSet<>();
     private @Nullable FileTree tree;
 
     /**
      * Checks the classes of these folders and jars, which are the project's if there is one.
      *
-     * @param dependentSources source files that could not be compiled without the classes of the project
+     * @param named the source files that the command has compiled itself
+     * @param areDependent whether those could not be compiled without the classes of the project
      * @param areOfBuild whether a build has chosen the places, and not the user
      */
     public StaleClassCheck(
             Console console,
             Optional<Project> project,
             Collection<Path> places,
-            List<Path> dependentSources,
+            List<Path> named,
+            boolean areDependent,
             boolean areOfBuild) {
         this.console = console;
         this.project = project;
         this.places =
                 places.stream().map(place -> place.toAbsolutePath().normalize()).toList();
-        this.dependentSources = dependentSources;
+        this.named = named;
+        this.areDependent = areDependent;
         this.areOfBuild = areOfBuild;
     }
 
     /**
      * Checks a class and those that it uses.
      *
-     * @throws InputException if the classes of the project may be outdated, or one is in two modules
+     * @throws InputException if one may be outdated, or is in two modules
      */
     public synchronized void check(Class<?> type) {
-        if (places.isEmpty() || !(type.getClassLoader() instanceof ClassPathLoader)) {
+        if (!(type.getClassLoader() instanceof ClassPathLoader)) {
             return;
         }
         Set<ProjectClassCheck> projects = new LinkedHashSet<>();
-        if (!dependentSources.isEmpty()) {
+        if (areDependent) {
             project.flatMap(it -> projectCheck(it.root())).ifPresent(projects::add);
         }
-        for (Class<?> used : CodeIdentity.classes(type)) {
+        Map<Class<?>, List<Path>> loose = new LinkedHashMap<>();
+        for (Class<?> used : places.isEmpty() ? List.<Class<?>>of() : CodeIdentity.classes(type)) {
             Optional<Path> place = ClassOrigin.location(used).filter(places::contains);
             // a nested class is compiled with the class around it
             if (place.isPresent() && (used == type || !used.getName().startsWith(type.getName() + "$"))) {
                 requireOneCopy(used);
                 projectCheck(place.get())
-                        .ifPresentOrElse(
-                                projects::add,
-                                () -> sources(used, place.get()).forEach(it -> compare(it, used, place.get())));
+                        .ifPresentOrElse(projects::add, () -> loose.put(used, sources(used, place.get())));
             }
         }
-        projects.forEach(each -> checkInProject(type, each));
+        loose.values().removeIf(List::isEmpty);
+        checkLoose(type, loose);
+        for (ProjectClassCheck each : projects) {
+            each.doubt(type).ifPresent(doubt -> {
+                throw new InputException(doubt);
+            });
+        }
+        project.ifPresent(it -> checkUnlessJustBuilt(type, it, !projects.isEmpty()));
+    }
+
+    private void checkLoose(Class<?> type, Map<Class<?>, List<Path>> sources) {
+        LooseClassCheck.changedSource(type, sources, places, console.caches()).ifPresent(source -> {
+            String folders = sources.keySet().stream()
+                    .flatMap(used -> ClassOrigin.location(used).stream())
+                    .distinct()
+                    .map(place -> "'" + shown(place) + "'")
+                    .collect(Collectors.joining(" and "));
+            throw new InputException("'" + shown(source) + "' has changed since the classes in " + folders
+                    + " were compiled, so they may be outdated; delete them and compile again, or name the algorithm's"
+                    + " source file without them");
+        });
+    }
+
+    private void checkUnlessJustBuilt(Class<?> type, Project own, boolean usesClasses) {
+        ProjectLibraries libraries = ProjectLibraries.of(own);
+        if (own.isOfScript() && libraries.isKnown()) {
+            libraries.folderOutsideBuild(type).ifPresent(folder -> {
+                throw new InputException(type.getName() + " would use '" + shown(folder)
+                        + "', which the project's build does not make; delete that folder, or give --classpath");
+            });
+            return;
+        }
         Optional<Path> place = ClassOrigin.location(type).filter(places::contains);
-        if (project.isPresent() && place.isPresent() && !hasSource(type, project.get())) {
-            warn("the project has no source of " + type.getName() + "; its class in '" + shown(place.get())
-                    + "' may be left over from an earlier build");
+        if (place.isPresent() && !hasSource(type, own)) {
+            throw new InputException(
+                    "the project has no source of " + type.getName() + ", so its class may be left over"
+                            + " from an earlier build; delete '" + shown(place.get()) + "' and run "
+                            + ProjectClassCheck.compilation(own, console) + ", or to use it give --classpath "
+                            + shown(place.get()));
+        }
+        if (usesClasses || libraries.exceedsEarshot()) {
+            BuildDependence.refuse(type, named, own, console);
         }
     }
 
@@ -104,17 +143,8 @@ public final class StaleClassCheck {
         return projectChecks.computeIfAbsent(
                 project.map(Project::root).orElse(place),
                 unused -> project.or(() -> Project.ofClasses(place, console))
-                        .map(it -> new ProjectClassCheck(console, it, places, dependentSources)));
-    }
-
-    /** A build with a compiler of its own must keep working, so a mere doubt about what it has just made is a warning. */
-    private void checkInProject(Class<?> type, ProjectClassCheck check) {
-        check.doubt(type).ifPresent(doubt -> {
-            if (project.isPresent() || (areOfBuild && !check.looksJustBuilt(type))) {
-                throw new InputException(doubt);
-            }
-            warn(doubt);
-        });
+                        .map(it -> new ProjectClassCheck(
+                                console, it, places, areDependent ? named : List.of(), areOfBuild)));
     }
 
     private boolean hasSource(Class<?> type, Project own) {
@@ -133,14 +163,14 @@ public final class StaleClassCheck {
      * Looks for a source with a name that no class of the user has, before the name is taken for one of the catalogue.
      *
      * @param builtIn the full name of the catalogue's class with that name, if there is one
-     * @throws InputException if the name most likely means the source
+     * @throws InputException if there is one
      */
     public synchronized void checkUncompiled(String name, Optional<String> builtIn) {
         String file = ProtocolScanner.simpleName(name) + SourceFile.SUFFIX;
         // a command on the catalogue alone does not pay for a search
         List<Path> candidates = builtIn.isPresent() && project.isEmpty() && places.isEmpty()
-                ? Stream.of(console.directory().resolve(file))
-                        .filter(Files::isRegularFile)
+                ? SourceFile.in(console.directory().toAbsolutePath().normalize()).stream()
+                        .filter(it -> file.equalsIgnoreCase(String.valueOf(it.getFileName())))
                         .toList()
                 : filesNamed(file);
         for (Path source : candidates) {
@@ -160,7 +190,8 @@ public final class StaleClassCheck {
                 throw new InputException(
                         "there is no compiled class '" + name + "'; name its source instead: " + shown(source));
             }
-            warn(name + " means the algorithm of the catalogue; for your own, name its source: " + shown(source));
+            throw new InputException("'" + name + "' may mean your source or the algorithm of the catalogue; name "
+                    + shown(source) + " or " + builtIn.get());
         }
     }
 
@@ -199,18 +230,6 @@ public final class StaleClassCheck {
                 .orElseGet(() -> filesNamed(name).stream().filter(fits).toList());
     }
 
-    private void compare(Path source, Class<?> type, Path place) {
-        FileTimes edited = FileTimes.of(source);
-        FileTimes compiled =
-                FileTimes.of(Files.isDirectory(place) ? place.resolve(ClassPathLoader.fileOf(type.getName())) : place);
-        if (edited.isAfter(compiled)) {
-            warn("'" + shown(source)
-                    + (edited.isWrittenAfter(compiled) ? "' is newer than" : "' was moved or copied later than")
-                    + " its class in '" + shown(place) + "', so the result may be about old code;"
-                    + " delete the class and compile again, or name the algorithm's source file");
-        }
-    }
-
     /** The cache has copies of sources, and may lie below the working directory. */
     private List<Path> filesNamed(String name) {
         return tree().named(name).stream()
@@ -229,11 +248,5 @@ public final class StaleClassCheck {
 
     private String shown(Path path) {
         return FileTree.shown(path, console.directory());
-    }
-
-    private void warn(String warning) {
-        if (warned.add(warning)) {
-            Screen.printError(console, "warning: " + warning);
-        }
     }
 }

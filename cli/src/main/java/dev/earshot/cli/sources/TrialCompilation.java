@@ -2,6 +2,7 @@ package dev.earshot.cli.sources;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -10,11 +11,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +38,43 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
 
     private static final int VERSION_OF_RELEASE_0 = 44;
 
+    /**
+     * The resource names of all classes that the units compile to, if each equals the file that the type's loader has.
+     *
+     * @param required the resource names of classes that must be among them
+     */
+    Optional<Set<String>> gives(Class<?> type, Set<String> required) {
+        Set<String> open = new TreeSet<>(required);
+        Set<String> equal = new HashSet<>();
+        Set<List<String>> tried = new HashSet<>();
+        while (!open.isEmpty()) {
+            // modules may be compiled with different options
+            Optional<List<String>> options = open.stream()
+                    .flatMap(file -> optionsOf(loaded(type, file)).stream())
+                    .filter(candidate -> !tried.contains(candidate))
+                    .findFirst();
+            if (options.isEmpty()) {
+                return Optional.empty();
+            }
+            tried.add(options.get());
+            run(options.get())
+                    .forEach((file, content) -> (Arrays.equals(content, loaded(type, file)) ? equal : open).add(file));
+            open.removeAll(equal);
+        }
+        return Optional.of(equal);
+    }
+
+    /** The class file as the command sees it; empty if there is none. */
+    private static byte[] loaded(Class<?> type, String file) {
+        try (InputStream in = type.getResourceAsStream("/" + file)) {
+            return in == null ? new byte[0] : in.readAllBytes();
+        } catch (IOException e) {
+            return new byte[0];
+        }
+    }
+
     /** The options of javac that may have given this class file, the likeliest first. */
-    static List<List<String>> optionsOf(byte[] classFile) {
+    private static List<List<String>> optionsOf(byte[] classFile) {
         if (classFile.length < VERSION_OFFSET + Short.BYTES) {
             return List.of();
         }
@@ -46,7 +87,7 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
     }
 
     /** The class files by their resource names; none if there are errors, or there is no compiler. */
-    Map<String, byte[]> run(List<String> options) {
+    private Map<String, byte[]> run(List<String> options) {
         try {
             Path output = Files.createTempDirectory("earshot-trial-");
             try {

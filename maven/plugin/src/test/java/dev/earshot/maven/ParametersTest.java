@@ -31,7 +31,9 @@ class ParametersTest {
             // 0.6.0
             "saveLemmas boolean ${earshot.saveLemmas} false",
             // 0.7.0
-            "requireProvedConstructors boolean ${earshot.requireProvedConstructors} false");
+            "requireProvedConstructors boolean ${earshot.requireProvedConstructors} false",
+            // 0.10.0
+            "earshot:class-path in null");
 
     @Test
     void the_goal_and_its_parameters_are_those_that_were_released() throws IOException, PlexusConfigurationException {
