@@ -58,6 +58,10 @@
                   <outputDirectory>${project.build.directory}/slf4j-providers/log4j</outputDirectory>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>org.apache.logging.log4j</groupId><artifactId>log4j-jpl</artifactId><version>${log4j-jpl.version}</version>
+                  <outputDirectory>${project.build.directory}/slf4j-providers/log4j</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>com.lmax</groupId><artifactId>disruptor</artifactId><version>${disruptor.version}</version>
                   <outputDirectory>${project.build.directory}/slf4j-providers/log4j</outputDirectory>
                 </artifactItem>

@@ -29,6 +29,7 @@
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <log4j.version>2.25.6</log4j.version>
+    <log4j-jpl.version>2.25.5</log4j-jpl.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.17.4</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>

@@ -3,6 +3,9 @@ package dev.earshot.runtime.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -17,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Each provider of SLF4J but Logback gets a JVM of its own, with the jars that Maven has copied for it. */
+/** Each way to set up logging gets a JVM of its own, with the jars that Maven has copied for it. */
 @Tag("medium")
 class OtherProvidersTest {
     private static final String CONFIGURATION = """
@@ -121,6 +126,67 @@ class OtherProvidersTest {
         }
     }
 
+    /** Logs its input through the JDK's interface. */
+    static final class SystemTalker extends DecidingProcess<Integer, Integer> {
+        static final System.Logger LOG = System.getLogger("talker");
+        boolean sawLevel;
+
+        @Override
+        protected void init(Integer input) {
+            sawLevel = LOG.isLoggable(System.Logger.Level.INFO);
+            LOG.log(System.Logger.Level.INFO, "plain " + input);
+            LOG.log(System.Logger.Level.INFO, "formatted {0}", input);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Idle());
+        }
+
+        final class Idle extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+    }
+
+    /** An application whose {@code System.Logger} writes to Log4j. */
+    static final class SystemLoggerApplication {
+        private SystemLoggerApplication() {}
+
+        public static void main(String[] args) throws ReflectiveOperationException {
+            Protocol<SystemTalker> protocol = Protocol.of(
+                    SystemTalker::new, spec -> spec.invariant("as in a real run", g -> g.forAll(p -> p.sawLevel)));
+            Sampler.of(protocol, 3).runs(1).sample().failure().ifPresent(System.out::println);
+            Lockstep.start(protocol, List.of(7));
+            Class.forName("org.apache.logging.log4j.LogManager")
+                    .getMethod("shutdown")
+                    .invoke(null);
+        }
+    }
+
+    /** An application that configures Logback as Spring Boot does, after it has loaded its algorithm. */
+    static final class RestartingApplication {
+        private RestartingApplication() {}
+
+        public static void main(String[] args) {
+            Protocol<Talker> protocol = Protocol.of(Talker::new, spec -> spec.invariant("any", g -> true));
+            LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
+            logback.stop();
+            logback.reset();
+            ListAppender<ILoggingEvent> lines = new ListAppender<>();
+            lines.start();
+            logback.getLogger("talker").addAppender(lines);
+            logback.start();
+
+            Sampler.of(protocol, 3).runs(1).sample();
+            Lockstep.start(protocol, List.of(7));
+            lines.list.forEach(line -> System.out.println(line.getFormattedMessage()));
+        }
+    }
+
     /** An application that only starts a member. */
     static final class MemberApplication {
         private MemberApplication() {}
@@ -170,6 +236,29 @@ class OtherProvidersTest {
         assertThat(printed).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"log4j-slf4j", "slf4j"})
+    void log4j_is_muted_behind_the_logger_of_the_jdk_without_these_jars(String absent) throws Exception {
+        Path log = folder.resolve("application.log");
+        Path configuration = Files.writeString(folder.resolve("log4j.xml"), CONFIGURATION.formatted("", log));
+
+        String printed = run(
+                "log4j",
+                jar -> jar.startsWith("logback-") || jar.contains(absent),
+                "-Dlog4j2.configurationFile=" + configuration.toUri(),
+                SystemLoggerApplication.class.getName());
+
+        assertThat(Files.readAllLines(log)).containsExactly("plain 7", "formatted 7");
+        assertThat(printed).isEmpty();
+    }
+
+    @Test
+    void logback_stays_muted_after_it_was_stopped_and_reset() throws Exception {
+        String printed = run("simple", jar -> jar.startsWith("slf4j-simple"), RestartingApplication.class.getName());
+
+        assertThat(printed.lines().filter(line -> line.startsWith("plain"))).containsExactly("plain 7");
+    }
+
     @Test
     void a_member_warns_once_of_a_provider_without_a_gate() throws Exception {
         String printed = run(
@@ -190,11 +279,20 @@ class OtherProvidersTest {
 
     /** Runs a JVM that has this provider in place of Logback, and returns what it has printed. */
     private String run(String provider, String... arguments) throws IOException, InterruptedException {
+        return run(provider, jar -> jar.startsWith("logback-"), arguments);
+    }
+
+    private String run(String provider, Predicate<String> isAbsent, String... arguments)
+            throws IOException, InterruptedException {
         Path jars = Path.of("target", "slf4j-providers", provider);
         assertThat(jars).as("Maven's phase process-test-resources fills it").isDirectory();
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !new File(entry).getName().startsWith("logback-"))
-                .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + jars + File.separator + "*"));
+        String classPath = Stream.concat(
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                                .map(File::new),
+                        Stream.of(Objects.requireNonNull(jars.toFile().listFiles())))
+                .filter(entry -> !isAbsent.test(entry.getName()))
+                .map(File::getPath)
+                .collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -50,6 +50,10 @@ final class Log4jApi {
 
     /** All logger contexts, of which each class loader may have one. It throws if Log4j's API writes to another library. */
     List<?> contexts() throws ReflectiveOperationException {
+        // the first call makes the context, which class loaders below Earshot's then share
+        type("LogManager")
+                .getMethod("getContext", ClassLoader.class, boolean.class)
+                .invoke(null, Log4jApi.class.getClassLoader(), false);
         Object factory = type("LogManager").getMethod("getFactory").invoke(null);
         Object selector = factory.getClass().getMethod("getSelector").invoke(factory);
         return (List<?>) type("core.selector.ContextSelector")

@@ -8,7 +8,6 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.ILoggerFactory;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
@@ -18,6 +17,9 @@ import org.slf4j.helpers.MessageFormatter;
  * <p>The gate answers for two proxies: that filter, and a listener that puts the filter into each new configuration.
  */
 final class Log4jGate implements InvocationHandler {
+    /** A class of Log4j's implementation. SLF4J, {@link System.Logger} and {@code java.util.logging} can all write to it. */
+    static final String CORE = "org.apache.logging.log4j.core.LoggerContext";
+
     /** The class that Log4j's provider for SLF4J makes loggers with. */
     static final String FACTORY = "org.apache.logging.slf4j.Log4jLoggerFactory";
 
@@ -32,8 +34,10 @@ final class Log4jGate implements InvocationHandler {
     private final Object deny;
     private final Object started;
     private final Object filter;
+    private final boolean hasSlf4j;
 
-    private Log4jGate(Log4jApi log4j, Object context) throws ReflectiveOperationException {
+    private Log4jGate(Log4jApi log4j, Object context, boolean hasSlf4j) throws ReflectiveOperationException {
+        this.hasSlf4j = hasSlf4j;
         this.log4j = log4j;
         this.context = context;
         neutral = log4j.constant("core.Filter$Result", "NEUTRAL");
@@ -42,19 +46,14 @@ final class Log4jGate implements InvocationHandler {
         filter = log4j.newFilter(this);
     }
 
-    /** Adds a gate to each context that lacks one, unless SLF4J writes to another library. */
-    static void install() {
-        ILoggerFactory factory = Slf4jProvider.factory();
-        if (!factory.getClass().getName().equals(FACTORY)) {
-            return;
-        }
-        // the first logger makes the context, which class loaders below Earshot's then share
-        var unused = factory.getLogger(Log4jGate.class.getName());
+    /** Adds a gate to each context that lacks one, unless Log4j's API writes to another library. */
+    static void install(boolean hasSlf4j) {
         try {
-            Log4jApi log4j = new Log4jApi(factory.getClass().getClassLoader());
+            Log4jApi log4j = new Log4jApi(
+                    Class.forName(CORE, false, Log4jGate.class.getClassLoader()).getClassLoader());
             for (Object context : log4j.contexts()) {
                 if (log4j.filtersOf(log4j.configurationOf(context)).stream().noneMatch(Log4jGate::isGate)) {
-                    Log4jGate gate = new Log4jGate(log4j, context);
+                    Log4jGate gate = new Log4jGate(log4j, context, hasSlf4j);
                     log4j.listen(context, gate);
                     gate.putFirst();
                 }
@@ -125,7 +124,7 @@ final class Log4jGate implements InvocationHandler {
                 || (call[MESSAGE] == null && Slf4jProvider.isLevelTest(this::isOfLog4j))) {
             return neutral;
         }
-        if (isEnabled && call[MESSAGE] instanceof String format) {
+        if (isEnabled && hasSlf4j && call[MESSAGE] instanceof String format) {
             // the same code of the author runs as for a line that is written
             var unused = MessageFormatter.arrayFormat(format, argumentsOfMessage(method, call));
         }

@@ -24,11 +24,26 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
     /** Adds the gate, unless that is done or SLF4J writes to another library. */
     static void install() {
         if (Slf4jProvider.factory() instanceof LoggerContext loggers
-                && loggers.getCopyOfListenerList().stream().noneMatch(LogbackGate.class::isInstance)) {
+                && loggers.getTurboFilterList().stream().noneMatch(LogbackGate.class::isInstance)) {
             LogbackGate gate = new LogbackGate(loggers);
-            loggers.addListener(gate);
+            gate.listen();
             gate.onReset(loggers);
         }
+    }
+
+    private void listen() {
+        if (loggers.getCopyOfListenerList().stream().noneMatch(LogbackGate.class::isInstance)) {
+            loggers.addListener(this);
+        }
+    }
+
+    /**
+     * A reset stops the filters before it calls the listeners. Spring Boot first stops the context, which forgets all
+     * listeners, so the gate registers again here.
+     */
+    @Override
+    public void stop() {
+        listen();
     }
 
     @Override
@@ -64,7 +79,7 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
         return className.equals(LogbackGate.class.getName()) || className.startsWith("ch.qos.logback.");
     }
 
-    /** A new configuration, as Spring Boot makes one, has removed all turbo filters. The first that decides wins. */
+    /** A reset has removed all turbo filters. The first that decides wins. */
     @Override
     public void onReset(LoggerContext context) {
         start();
@@ -80,9 +95,7 @@ final class LogbackGate extends TurboFilter implements LoggerContextListener {
     public void onStart(LoggerContext context) {}
 
     @Override
-    public void onStop(LoggerContext context) {
-        context.getTurboFilterList().remove(this);
-    }
+    public void onStop(LoggerContext context) {}
 
     @Override
     public void onLevelChange(Logger logger, @Nullable Level level) {}

@@ -43,8 +43,8 @@ public final class ProtocolOutput {
         if (code.logs() && isPresent("ch.qos.logback.classic.LoggerContext")) {
             LogbackGate.install();
         }
-        if (code.logs() && isPresent(Log4jGate.FACTORY) && isPresent(SLF4J)) {
-            Log4jGate.install();
+        if (code.logs() && isPresent(Log4jGate.CORE)) {
+            Log4jGate.install(isPresent(SLF4J));
         }
         isInstalled = true;
     }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
-/** The library to which SLF4J writes. This class loads only where the application has SLF4J. */
+/** The library to which SLF4J writes. Only {@link #isLevelTest} works where the application lacks SLF4J. */
 final class Slf4jProvider {
     /** The factories whose loggers always pass a gate, or write nothing. */
     private static final Set<String> ALWAYS_MUTED = Set.of(
@@ -30,7 +30,9 @@ final class Slf4jProvider {
     /** The name of the provider's factory, if its loggers write without passing a gate. */
     static Optional<String> withoutGate() {
         String name = factory().getClass().getName();
-        return ALWAYS_MUTED.contains(name) || Log4jGate.isInstalled() ? Optional.empty() : Optional.of(name);
+        return ALWAYS_MUTED.contains(name) || (name.equals(Log4jGate.FACTORY) && Log4jGate.isInstalled())
+                ? Optional.empty()
+                : Optional.of(name);
     }
 
     /**
