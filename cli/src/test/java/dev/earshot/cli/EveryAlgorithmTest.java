@@ -64,6 +64,24 @@ class EveryAlgorithmTest {
     }
 
     @Test
+    void an_anonymous_algorithm_fails_since_no_proof_covers_it() throws Exception {
+        Path classes = Javac.compiled(
+                folder,
+                "own.Still",
+                StillSource.text("Still", "1")
+                        .replace("int x;", "int x; static Object wrong() { return new Still() {}; }"));
+        try (var loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            Class<?> named = loader.loadClass("own.Still");
+            Algorithms others = Algorithms.beside(named).except(named, "it is proved elsewhere");
+
+            assertThat(failures(others))
+                    .containsExactly("own.Still$1 is not verified: it is an anonymous, local or inner class, which only"
+                            + " the code around it can construct; fix that, or name it in Algorithms.except");
+        }
+    }
+
+    @Test
     void each_algorithm_is_proved_or_named_with_what_must_fail() throws Exception {
         String source = Files.readString(Repository.root().resolve("maven/distribution/src/neighbours/Stubborn.java"));
         Javac.compiled(folder, "org.other.Stubborn", source);

@@ -24,7 +24,11 @@ final class GradleTask {
             settings.load(in);
         }
         try {
-            goal(settings).execute();
+            VerifyMojo goal = goal(settings);
+            goal.execute();
+            if (goal.hadNothing) {
+                Files.writeString(Path.of(settings.getProperty("hadNothing")), "");
+            }
         } catch (MojoExecutionException | MojoFailureException e) {
             System.err.println("error: " + e.getMessage());
             System.exit(1);

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Model;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.model.PluginExecution;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -54,7 +56,7 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(property = "earshot.out", defaultValue = "${project.build.directory}/earshot")
     File out;
 
-    /** Whether a module without protocols fails the build. Otherwise it is skipped. */
+    /** Whether a module without protocols fails the build. Otherwise it fails only if no module has one. */
     @Parameter(property = "earshot.failIfNoProtocols", defaultValue = "false")
     boolean failIfNoProtocols;
 
@@ -95,6 +97,16 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project.model}", readonly = true, required = true)
     Model model = new Model();
 
+    /** Absent under Gradle, whose script looks at all modules itself. */
+    @Parameter(defaultValue = "${session}", readonly = true)
+    MavenSession session;
+
+    @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+    MojoExecution execution;
+
+    /** Whether the goal has found nothing to prove. */
+    boolean hadNothing;
+
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         if (skip) {
@@ -103,7 +115,7 @@ public final class VerifyMojo extends AbstractMojo {
         }
         if (model.getPackaging().equals("pom")
                 && (protocols.isEmpty() || !model.getModules().isEmpty())) {
-            getLog().info("skipped: a module with packaging pom has no classes");
+            skipModule("a module with packaging pom has no classes");
             return;
         }
         List<String> places = classPath.stream()
@@ -127,8 +139,18 @@ public final class VerifyMojo extends AbstractMojo {
                     "there is no protocol in " + classes + ": no class there extends RoundProcess and has claims;"
                             + " to verify classes from elsewhere, list them in <protocols>");
         } else {
-            getLog().info("skipped: there is no protocol with claims in " + classes);
+            skipModule("there is no protocol with claims in " + classes);
         }
+    }
+
+    private void skipModule(String reason) throws MojoExecutionException {
+        hadNothing = true;
+        if (session != null && ReactorProofs.endsWithoutProof(session, execution)) {
+            throw new MojoExecutionException("no proof ran in this build, since no module with Earshot's plugin has a"
+                    + " compiled algorithm; compile before the goal, declare the plugin for the module whose main sources"
+                    + " have the algorithms, or set earshot.skip");
+        }
+        getLog().info("skipped: " + reason);
     }
 
     /** All that can be constructed, so that one without claims fails the build; the others are named in the log. */
@@ -139,7 +161,10 @@ public final class VerifyMojo extends AbstractMojo {
             switch (each.kind()) {
                 case PROTOCOL, WITHOUT_CLAIMS -> names.add(each.name());
                 case ABSTRACT -> getLog().info(leftOut(each.name(), each.reason()));
-                case NOT_STATIC -> getLog().warn(leftOut(each.name(), each.reason()));
+                case NOT_STATIC ->
+                    throw new MojoExecutionException(
+                            "nothing was verified: no proof can cover " + each.name() + ", since " + each.reason()
+                                    + "; make it a static class with a name, or name the others in <protocols>");
                 case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, but " + each.reason());
             }
         }

@@ -68,8 +68,6 @@ class VerifyMojoTest {
             static class Mixed extends Base implements Bounded {}
 
             static class Silent extends Base {}
-
-            Object anonymous = new Claiming() {};
         }
         """;
 
@@ -276,9 +274,18 @@ class VerifyMojoTest {
                 .contains("error: FAILED  Silent has no claims")
                 .filteredOn(line -> line.contains(" is left out"))
                 .containsExactly(
-                        "warn: Plain$1 is left out: it is an anonymous, local or inner class, which only the code around it can construct",
                         "info: Plain$Base is left out: it is abstract",
                         "info: Plain$Claiming is left out: it is abstract");
+    }
+
+    @Test
+    void an_anonymous_algorithm_fails_the_build() throws Exception {
+        VerifyMojo mojo = compiled(FAMILY.replace("static class Other {}", "Object other = new Claiming() {};"));
+
+        assertThatThrownBy(mojo::execute)
+                .hasMessage("nothing was verified: no proof can cover Plain$1, since it is an anonymous, local or inner"
+                        + " class, which only the code around it can construct; make it a static class with a name, or name"
+                        + " the others in <protocols>");
     }
 
     @Test

@@ -104,8 +104,8 @@ public final class Algorithms {
     }
 
     /**
-     * The tests of {@link Earshot#obligations} for each algorithm. One that has no claims or cannot be loaded fails. An
-     * anonymous, local or inner class without claims of its own is skipped.
+     * The tests of {@link Earshot#obligations} for each algorithm. One that has no claims, cannot be loaded, or is an
+     * anonymous, local or inner class fails.
      */
     public Stream<DynamicTest> obligations() {
         return found.stream().flatMap(it -> {
@@ -126,8 +126,8 @@ public final class Algorithms {
                 Class<?> type = Class.forName(name, false, anchor.getClassLoader());
                 yield Stream.concat(Earshot.obligations(type).map(test -> withCommand(test, type)), constructors(type));
             }
-            case ABSTRACT, NOT_STATIC -> skipped(name, algorithm.reason());
-            case WITHOUT_CLAIMS, UNLOADABLE ->
+            case ABSTRACT -> skipped(name, algorithm.reason());
+            case NOT_STATIC, WITHOUT_CLAIMS, UNLOADABLE ->
                 throw new AssertionError(algorithm.reason() + "; fix that, or name it in Algorithms.except");
         };
     }
