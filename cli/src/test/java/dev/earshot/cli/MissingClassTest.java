@@ -171,6 +171,9 @@ class MissingClassTest {
         compile(Place.UPDATE);
 
         Javac.compiled(folder, "own.Library", "package own; class Library {}");
+        // with its source nearby, the class would be refused as outdated
+        Files.delete(folder.resolve("src/own/Uses.java"));
+        Files.delete(folder.resolve("src/own/Library.java"));
         assertNoVerdict(ENGINES, "Library.one()", "compile it again");
 
         Files.writeString(folder.resolve("classes/own/Library.class"), "damaged");

@@ -177,7 +177,7 @@ class OutdatedProjectTest {
 
     @Tag("medium")
     @Test
-    void the_plugin_refuses_a_class_that_holds_the_old_constant_of_a_library() throws IOException {
+    void a_class_that_holds_the_old_constant_of_a_given_library_is_refused() throws IOException {
         Path library = folder.resolve("target/library");
         write("target/Switches.java", switches(false));
         build(STILL, "target/Switches.java");
@@ -186,9 +186,13 @@ class OutdatedProjectTest {
         assertThat(Javac.run(List.of("-d", library.toString(), folder + "/target/Switches.java")))
                 .isEmpty();
 
-        assertRefused(
-                outdated("the files in 'target/library' have"),
-                sample(folder, "Still", "-cp", CLASSES + File.pathSeparator + library, "--of-build"));
+        String path = CLASSES + File.pathSeparator + library;
+        String message = outdated("'target/library/own/Switches.class' has");
+        assertRefused(message, sample(folder, "Still", "-cp", path, "--of-build"));
+        assertRefused(message, sample(folder, "Still", "-cp", path));
+        Files.delete(folder.resolve("pom.xml"));
+        assertThat(sample(folder, "Still", "-cp", path).err())
+                .startsWith("error: 'target/library/own/Switches.class' has changed since the classes in");
     }
 
     @Tag("medium")

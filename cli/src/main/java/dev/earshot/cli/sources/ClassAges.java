@@ -18,7 +18,7 @@ final class ClassAges {
     private final Map<Path, FileTimes> inputs = new TreeMap<>();
     private final Map<Path, FileTimes> oldestInFolder = new TreeMap<>();
 
-    /** @param libraries jars and folders that count as inputs, beside those that the script has recorded */
+    /** @param libraries jars and class files that count as inputs, beside those that the script has recorded */
     ClassAges(Project project, List<Path> libraries) {
         this.project = project;
         Stream.of(

@@ -57,6 +57,11 @@ final class FileTree extends SimpleFileVisitor<Path> {
         }
     }
 
+    /** The class files below a folder, or the jar itself. */
+    static List<Path> codeIn(Path place) {
+        return Files.isDirectory(place) ? withSuffix(place, ".class") : List.of(place);
+    }
+
     /** The path as it is typed in the working directory. */
     static String shown(Path path, Path directory) {
         Path start = directory.toAbsolutePath().normalize();

@@ -88,11 +88,9 @@ final class MavenStamp {
 
     /** The times and sizes of a jar, or of the class files in a folder. */
     private static List<String> times(Path place) {
-        return (Files.isDirectory(place) ? classFiles(place) : List.of(place))
-                .stream()
-                        .map(it ->
-                                it + " " + FileTimes.of(it) + " " + it.toFile().length())
-                        .toList();
+        return FileTree.codeIn(place).stream()
+                .map(it -> it + " " + FileTimes.of(it) + " " + it.toFile().length())
+                .toList();
     }
 
     private static List<Path> classFiles(Path folder) {

@@ -49,7 +49,7 @@ final class ProjectClassCheck {
 
     /** Why the class, or one that it uses, may be outdated, and what to do; empty if all are current. */
     Optional<String> doubt(Class<?> type) {
-        List<Path> changed = new ClassAges(project, librariesOfBuild()).changedInputs();
+        List<Path> changed = new ClassAges(project, givenLibraries()).changedInputs();
         Comparison comparison =
                 new Comparison(type, changed.stream().map(FileTimes::of).toList());
         if (changed.isEmpty() || passed.contains(comparison)) {
@@ -57,13 +57,16 @@ final class ProjectClassCheck {
         }
         // in the workbench, sources may have been added since the project was opened
         Project now = project.reopened();
-        ClassAges ages = new ClassAges(now, librariesOfBuild());
+        ClassAges ages = new ClassAges(now, givenLibraries());
         List<Path> uncompiled = ages.uncompiledSources().stream()
                 .filter(source ->
                         now.classFolderOf(source).filter(places::contains).isPresent())
                 .toList();
         ProjectLibraries recorded = ProjectLibraries.of(now);
-        if ((recorded.isKnown() && recorded.folderOutsideBuild(type).isEmpty() && recorded.isUnchanged() && !areOfBuild)
+        if ((recorded.isKnown()
+                        && recorded.folderOutsideBuild(type).isEmpty()
+                        && recorded.isUnchanged()
+                        && givenLibraries().isEmpty())
                 || (areOfBuild && looksJustBuilt(type, ages))
                 || new SourceComparison(now, uncompiled, named).givesClassesOf(type, libraries(type))) {
             passed.add(comparison);
@@ -85,7 +88,7 @@ final class ProjectClassCheck {
                 .filter(module -> places.stream().anyMatch(place -> place.startsWith(project.resultsOf(module))))
                 .toList();
         Optional<Path> own = ClassOrigin.location(type);
-        List<Path> libraries = librariesOfBuild();
+        Set<Path> libraries = Set.copyOf(givenLibraries());
         return modules.stream()
                 .allMatch(module -> ages.isNewerThan(
                         module,
@@ -98,9 +101,11 @@ final class ProjectClassCheck {
                                                 .isPresent())));
     }
 
-    private List<Path> librariesOfBuild() {
+    /** The jars and class files that the command loads beside the project's. */
+    private List<Path> givenLibraries() {
         return places.stream()
-                .filter(place -> areOfBuild && !project.isBuilt(place))
+                .filter(place -> !project.isBuilt(place))
+                .flatMap(place -> FileTree.codeIn(place).stream())
                 .toList();
     }
 

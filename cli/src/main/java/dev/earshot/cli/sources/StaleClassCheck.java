@@ -95,7 +95,14 @@ public final class StaleClassCheck {
             }
         }
         loose.values().removeIf(List::isEmpty);
-        checkLoose(type, loose);
+        // Earshot's own classes may be on the path too
+        loose.keySet()
+                .removeIf(used -> ClassOrigin.location(used)
+                        .filter(ProjectLibraries.ofEarshot()::contains)
+                        .isPresent());
+        if (!loose.isEmpty()) {
+            checkLoose(type, loose);
+        }
         for (ProjectClassCheck each : projects) {
             each.doubt(type).ifPresent(doubt -> {
                 throw new InputException(doubt);
@@ -105,7 +112,7 @@ public final class StaleClassCheck {
     }
 
     private void checkLoose(Class<?> type, Map<Class<?>, List<Path>> sources) {
-        LooseClassCheck.changedSource(type, sources, places, console.caches()).ifPresent(source -> {
+        LooseClassCheck.changedInput(type, sources, places, console.caches()).ifPresent(source -> {
             String folders = sources.keySet().stream()
                     .flatMap(used -> ClassOrigin.location(used).stream())
                     .distinct()
