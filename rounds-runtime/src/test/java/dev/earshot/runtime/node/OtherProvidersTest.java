@@ -12,6 +12,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.output.ProtocolOutput;
 import dev.earshot.specs.sampling.Sampler;
 import java.io.File;
 import java.io.IOException;
@@ -181,6 +182,7 @@ class OtherProvidersTest {
             logback.getLogger("talker").addAppender(lines);
             logback.start();
 
+            ProtocolOutput.muted(() -> Lockstep.start(protocol, List.of(6)));
             Sampler.of(protocol, 3).runs(1).sample();
             Lockstep.start(protocol, List.of(7));
             lines.list.forEach(line -> System.out.println(line.getFormattedMessage()));
