@@ -29,6 +29,7 @@
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <log4j.version>2.25.6</log4j.version>
+    <log4j-jpl.version>2.25.5</log4j-jpl.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.17.4</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -70,6 +71,7 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-inference</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><version>3.9.16</version></dependency>
+      <dependency><groupId>org.apache.maven</groupId><artifactId>maven-core</artifactId><version>3.9.16</version></dependency>
       <dependency><groupId>org.apache.maven.plugin-tools</groupId><artifactId>maven-plugin-annotations</artifactId><version>${maven-plugin-tools.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId><version>${netty.version}</version></dependency>
