@@ -6,6 +6,7 @@ import static dev.earshot.cli.StillSource.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.earshot.protocols.consensus.Paxos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +50,12 @@ class ForeignProjectTest {
 
         Ran ran = sample(below, "Paxos");
 
-        assertThat(ran.out()).contains(" from the catalogue");
         assertThat(ran.err())
-                .isEqualTo("warning: the project '" + folder + "' is ignored, since '" + folder.resolve(path)
-                        + "' belongs to another user; to use it, work in its folder or give --classpath\n");
+                .startsWith("warning: the project '" + folder + "' is ignored, since '" + folder.resolve(path)
+                        + "' belongs to another user; to use it, work in its folder or give --classpath\n")
+                .contains("'Paxos' may mean a class of the project", "or name " + Paxos.class.getName());
+        assertExit(3, ran);
+        assertThat(sample(below, Paxos.class.getName()).out()).contains(" from the catalogue");
         assertExit(1, sample(folder, "Paxos"));
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -86,13 +87,17 @@ public final class Project {
         return classes.resolve("../".repeat(Path.of(inModule).getNameCount())).normalize();
     }
 
-    /** The search ends at the root of a Git repository, and at a project of {@linkplain ProjectOwners another user}. */
-    private static Optional<Project> around(Path directory, Console console) {
-        Path start = directory.toAbsolutePath().normalize();
+    /** The root of the build that the directory is in, also if it belongs to another user or is too large to search. */
+    static Optional<Path> anyRootAround(Path directory) {
+        return rootAround(directory.toAbsolutePath().normalize(), folder -> false);
+    }
+
+    /** The search ends at the root of a Git repository, and at a build that is refused. */
+    private static Optional<Path> rootAround(Path start, Predicate<Path> isRefused) {
         Path root = null;
         for (Path folder = start; folder != null; folder = folder.getParent()) {
             if (root == null ? hasBuild(folder) : isMarkedRoot(folder) || hasModule(folder, root)) {
-                if (!folder.equals(start) && isForeign(folder, start, console)) {
+                if (!folder.equals(start) && isRefused.test(folder)) {
                     break;
                 }
                 root = folder;
@@ -101,9 +106,16 @@ public final class Project {
                 break;
             }
         }
-        if (root == null || FileTree.isEarshotClone(root)) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(root).filter(found -> !FileTree.isEarshotClone(found));
+    }
+
+    /** A project of {@linkplain ProjectOwners another user} does not count. */
+    private static Optional<Project> around(Path directory, Console console) {
+        Path start = directory.toAbsolutePath().normalize();
+        return rootAround(start, folder -> isForeign(folder, start, console)).flatMap(root -> searched(root, console));
+    }
+
+    private static Optional<Project> searched(Path root, Console console) {
         Project project = new Project(root, MAX_ENTRIES, false);
         if (!project.tree.isComplete()) {
             Screen.printError(

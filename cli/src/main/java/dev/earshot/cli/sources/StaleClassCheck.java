@@ -170,12 +170,19 @@ public final class StaleClassCheck {
      * Looks for a source with a name that no class of the user has, before the name is taken for one of the catalogue.
      *
      * @param builtIn the full name of the catalogue's class with that name, if there is one
-     * @throws InputException if there is one
+     * @throws InputException if there is one, or may be one in a project that is not searched
      */
     public synchronized void checkUncompiled(String name, Optional<String> builtIn) {
         String file = ProtocolScanner.simpleName(name) + SourceFile.SUFFIX;
+        boolean isCatalogueAlone = builtIn.isPresent() && project.isEmpty() && places.isEmpty();
+        if (isCatalogueAlone) {
+            Project.anyRootAround(console.directory()).ifPresent(root -> {
+                throw new InputException("'" + name + "' may mean a class of the project '" + root
+                        + "', which is not searched; give its classes with --classpath, or name " + builtIn.get());
+            });
+        }
         // a command on the catalogue alone does not pay for a search
-        List<Path> candidates = builtIn.isPresent() && project.isEmpty() && places.isEmpty()
+        List<Path> candidates = isCatalogueAlone
                 ? SourceFile.in(console.directory().toAbsolutePath().normalize()).stream()
                         .filter(it -> file.equalsIgnoreCase(String.valueOf(it.getFileName())))
                         .toList()
