@@ -34,8 +34,8 @@
     <micrometer.version>1.17.4</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- 10.28.0 drops rows of a list that grows (preactjs/preact#4975) -->
-    <preact.version>10.27.2</preact.version>
+    <!-- CVE-2026-22028 affects the webjars from 10.26.5 to 10.28.0, and the last drops rows of a list that grows -->
+    <preact.version>10.26.4</preact.version>
     <!-- the version that Micrometer uses -->
     <prometheus.version>1.7.0</prometheus.version>
     <selenium.version>4.53.0</selenium.version>
