@@ -136,10 +136,7 @@ final class MavenAdvice {
         if (root.has(PLUGIN)) {
             return UpgradeAdvice.addition("the <plugin> earshot-maven-plugin in pom.xml", EXECUTIONS);
         }
-        String configuration =
-                "<configuration><requireProvedConstructors>true</requireProvedConstructors></configuration>\n";
-        return addition(
-                "build/plugins", element("plugin", coordinates("earshot-maven-plugin") + configuration + EXECUTIONS));
+        return addition("build/plugins", element("plugin", coordinates("earshot-maven-plugin") + EXECUTIONS));
     }
 
     /** The lines come wrapped in those elements of the path that the pom lacks. */

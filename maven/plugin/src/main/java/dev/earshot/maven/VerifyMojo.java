@@ -73,7 +73,7 @@ public final class VerifyMojo extends AbstractMojo {
      * Whether a public constructor or factory method that no proof covers fails the build, unless it is marked
      * {@code @UnprovedConstructor}. Otherwise it is a warning.
      */
-    @Parameter(property = "earshot.requireProvedConstructors", defaultValue = "false")
+    @Parameter(property = "earshot.requireProvedConstructors", defaultValue = "true")
     boolean requireProvedConstructors;
 
     /** Whether to skip verification. */

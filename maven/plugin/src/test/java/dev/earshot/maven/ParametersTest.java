@@ -31,7 +31,7 @@ class ParametersTest {
             // 0.6.0
             "saveLemmas boolean ${earshot.saveLemmas} false",
             // 0.7.0
-            "requireProvedConstructors boolean ${earshot.requireProvedConstructors} false",
+            "requireProvedConstructors boolean ${earshot.requireProvedConstructors} true",
             // 0.10.0
             "earshot:class-path in null");
 

@@ -49,9 +49,6 @@
         <groupId>dev.earshot</groupId>
         <artifactId>earshot-maven-plugin</artifactId>
         <version>${earshot.version}</version>
-        <configuration>
-          <requireProvedConstructors>true</requireProvedConstructors>
-        </configuration>
       </plugin>
     </plugins>
   </build>
