@@ -233,7 +233,7 @@ class OutdatedProjectTest {
 
     @Tag("medium")
     @Test
-    void classes_of_another_compiler_are_accepted_after_a_whole_build_even_with_a_source_from_the_future()
+    void classes_of_another_compiler_are_accepted_only_of_a_whole_build_even_with_a_source_from_the_future()
             throws IOException {
         write(SWITCHES, switches(false));
         Files.setLastModifiedTime(
@@ -245,10 +245,52 @@ class OutdatedProjectTest {
                         folder.resolve(STILL).toString(),
                         folder.resolve(SWITCHES).toString())))
                 .isEmpty();
-        assertAccepted(0, "Still");
+        assertAccepted(0, "Still", "-cp", CLASSES, "--of-build");
+        assertThat(sample(folder, "Still").err()).contains("or come from another compiler");
 
         Files.setLastModifiedTime(folder.resolve(CLASSES + "/own/Still.class"), FileTime.fromMillis(1000));
 
-        assertExit(3, sample(folder, "Still"));
+        assertExit(3, sample(folder, "Still", "-cp", CLASSES, "--of-build"));
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void old_classes_are_refused_although_a_copy_has_made_them_newer_than_all_sources(boolean isProject)
+            throws IOException {
+        String[] code = isProject ? new String[] {"Still"} : new String[] {"Still", "-cp", CLASSES};
+        if (!isProject) {
+            Files.delete(folder.resolve("pom.xml"));
+        }
+        write(SWITCHES, switches(false));
+        build(STILL, SWITCHES);
+        assertAccepted(0, code);
+
+        write(SWITCHES, switches(true));
+        rewriteClasses();
+        assertDiffers("own/Still.class", sample(folder, code));
+
+        write(SWITCHES, switches(false));
+        write(
+                "src/main/java/far/Audit.java",
+                "package far; class Audit { static void more(dev.earshot.specs.Spec<own.Still> spec) {"
+                        + " spec.invariant(\"false\", g -> false); } }");
+        assertExit(3, sample(folder, code));
+        rewriteClasses();
+        assertDiffers("far/Audit.class", sample(folder, code));
+    }
+
+    private void rewriteClasses() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve(CLASSES))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.write(file, Files.readAllBytes(file));
+            }
+        }
+    }
+
+    private static void assertDiffers(String classFile, Ran ran) {
+        assertThat(ran.err())
+                .startsWith("error: '" + classFile + "' is missing, or is not what the sources compile to");
+        assertExit(3, ran);
     }
 }

@@ -252,6 +252,8 @@ class UncheckedClaimsTest {
         jar("own.jar", "own");
         jar("far.jar", "far");
 
+        assertExit(3, sample(folder, "Still", "--classpath", "own.jar"));
+        Files.delete(folder.resolve("far/Audit.java"));
         assertExit(0, sample(folder, "Still", "--classpath", "own.jar"));
         for (String path : List.of("all.jar", "own.jar" + File.pathSeparator + "far.jar")) {
             Ran ran = sample(folder, "Still", "--classpath", path);
@@ -280,6 +282,7 @@ class UncheckedClaimsTest {
         write("far/Absent.java", "package far; class Absent {}");
         compile(writeStill(), write("far/Audit.java", AUDIT.replace("/*MORE*/", "void use(Absent it) {}")));
         Files.delete(folder.resolve("classes/far/Absent.class"));
+        Files.delete(folder.resolve("far/Absent.java"));
 
         assertThat(earshot("sample Still --n 2").err()).contains(OFFER);
     }

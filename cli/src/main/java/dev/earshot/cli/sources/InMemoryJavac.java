@@ -69,15 +69,32 @@ final class InMemoryJavac extends PluginFreeFileManager {
         }
     }
 
+    /** The files that would be {@linkplain CompilationUnits given to javac}; none if there is no compiler. */
+    static List<Path> unitsOf(SourcePath sources) {
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        if (javac == null) {
+            return List.of();
+        }
+        StandardJavaFileManager standard = javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+        try (InMemoryJavac files = new InMemoryJavac(standard, sources, Path.of(""))) {
+            return files.units(javac).stream().map(SourceFile::path).toList();
+        } catch (IOException e) {
+            throw new InputException("the compiler cannot read the sources: " + Recordings.why(e), e);
+        }
+    }
+
+    private List<SourceFile> units(JavaCompiler javac) {
+        return new CompilationUnits(sources, file -> outline(javac, file)).choose();
+    }
+
     private void run(JavaCompiler javac) {
         List<String> options = new ArrayList<>(List.of("-g", "-proc:none", "-Xprefer:source", "-Xlint:none"));
         if (Runtime.version().feature() > NEWEST_RELEASE) {
             options.addAll(List.of("--release", String.valueOf(NEWEST_RELEASE)));
         }
-        List<Input> units = new CompilationUnits(sources, file -> outline(javac, file))
-                .choose().stream()
-                        .map(file -> new Input(file, file.className()))
-                        .toList();
+        List<Input> units = units(javac).stream()
+                .map(file -> new Input(file, file.className()))
+                .toList();
         StringWriter diagnostics = new StringWriter();
         boolean isCompiled;
         try {

@@ -1,10 +1,10 @@
 package dev.earshot.cli.sources;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ClassPathLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,22 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether classes outside a project's folders are those of the sources near them. A class may hold a constant of any
- * library, or source below the root of its own. So none of those may be newer than it, or else the sources must compile to the
- * same class files.
+ * Decides whether classes outside a project's folders are those of the sources near them. The sources must compile to the same
+ * class files. Where they do not compile here, times decide: a class may hold a constant of any library, or source below the
+ * root of its own, so none of those may be newer than it.
  */
 final class LooseClassCheck {
     private LooseClassCheck() {}
 
     /**
-     * The file whose change may have outdated a class; empty if all are current.
+     * Why a class may be outdated, and what to do; empty if all are current.
      *
      * @param sources the source files of the classes that the type uses
      * @param places the folders and jars that the command loads
-     * @param caches holds copies of sources, which do not count
      */
-    static Optional<Path> changedInput(
-            Class<?> type, Map<Class<?>, List<Path>> sources, List<Path> places, Path caches) {
+    static Optional<String> doubt(
+            Class<?> type, Map<Class<?>, List<Path>> sources, List<Path> places, Console console) {
         List<Path> units =
                 sources.values().stream().flatMap(List::stream).distinct().toList();
         List<Path> roots = units.stream()
@@ -37,24 +36,38 @@ final class LooseClassCheck {
                 .map(SourceFile::root)
                 .distinct()
                 .toList();
-        Optional<FileTimes> compiled =
-                sources.keySet().stream().flatMap(LooseClassCheck::timesOf).reduce(FileTimes::earliest);
+        List<Path> libraries = Stream.concat(places.stream(), ProjectLibraries.ofEarshot().stream())
+                .toList();
+        TrialCompilation.Result result = new TrialCompilation(
+                        TrialCompilation.withClaims(units, roots), roots, libraries)
+                .comparedWith(type, files(sources.keySet()));
+        if (result.areAllEqual()) {
+            return Optional.empty();
+        }
         List<Path> own = sources.keySet().stream()
                 .flatMap(used -> ClassOrigin.location(used).stream())
+                .distinct()
                 .toList();
         Stream<Path> ofLibraries =
                 places.stream().filter(place -> !own.contains(place)).flatMap(place -> FileTree.codeIn(place).stream());
-        Optional<Path> changed = Stream.of(
-                        units.stream(), roots.stream().flatMap(LooseClassCheck::sourcesBelow), ofLibraries)
+        Optional<FileTimes> compiled =
+                sources.keySet().stream().flatMap(LooseClassCheck::timesOf).reduce(FileTimes::earliest);
+        return Stream.of(units.stream(), roots.stream().flatMap(LooseClassCheck::sourcesBelow), ofLibraries)
                 .flatMap(Function.identity())
-                .filter(source -> !source.startsWith(caches))
-                .filter(source -> compiled.filter(FileTimes.of(source)::isAfter).isPresent())
-                .min(Comparator.comparing((Path source) -> !units.contains(source)));
-        List<Path> libraries = Stream.concat(places.stream(), ProjectLibraries.ofEarshot().stream())
-                .toList();
-        TrialCompilation trial = new TrialCompilation(units, roots, libraries);
-        return changed.filter(
-                unused -> trial.gives(type, files(sources.keySet())).isEmpty());
+                .filter(input -> !input.startsWith(console.caches()))
+                .filter(input -> compiled.filter(FileTimes.of(input)::isAfter).isPresent())
+                .findFirst()
+                .map(input -> message(input, own, console.directory()))
+                .or(() -> result.different().isEmpty() ? Optional.empty() : Optional.of(result.difference()));
+    }
+
+    private static String message(Path changed, List<Path> places, Path directory) {
+        String folders = places.stream()
+                .map(place -> "'" + FileTree.shown(place, directory) + "'")
+                .collect(Collectors.joining(" and "));
+        return "'" + FileTree.shown(changed, directory) + "' has changed since the classes in " + folders
+                + " were compiled, so they may be outdated; delete them and compile again, or name the algorithm's"
+                + " source file without them";
     }
 
     private static Stream<Path> sourcesBelow(Path root) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,13 +16,13 @@ import java.util.stream.Stream;
  * Decides whether a project's classes are those of its sources. They are doubted unless one of these things shows it:
  *
  * <ol>
- *   <li>no input is newer than any class ({@link ClassAges});
  *   <li>the inputs and classes are as the project's script has left them ({@link ProjectLibraries});
- *   <li>in Maven's plugin, the times are those of an incremental build that has missed nothing;
- *   <li>the sources compile to the same class files ({@link SourceComparison}).
+ *   <li>in Maven's plugin, the times are those of a build that has missed nothing ({@link ClassAges});
+ *   <li>the sources compile to the same class files ({@link SourceComparison});
+ *   <li>only the build can compile the sources, and no input is newer than any class.
  * </ol>
  *
- * <p>The last accepts what an incremental build has rightly kept. A build into empty folders always gives the first.
+ * <p>Times come last, since a copy of the project gives old classes new times.
  */
 final class ProjectClassCheck {
     private final Console console;
@@ -52,31 +53,39 @@ final class ProjectClassCheck {
         List<Path> changed = new ClassAges(project, givenLibraries()).changedInputs();
         Comparison comparison =
                 new Comparison(type, changed.stream().map(FileTimes::of).toList());
-        if (changed.isEmpty() || passed.contains(comparison)) {
+        if ((areOfBuild && changed.isEmpty()) || passed.contains(comparison)) {
             return Optional.empty();
         }
         // in the workbench, sources may have been added since the project was opened
         Project now = project.reopened();
         ClassAges ages = new ClassAges(now, givenLibraries());
-        List<Path> uncompiled = ages.uncompiledSources().stream()
-                .filter(source ->
-                        now.classFolderOf(source).filter(places::contains).isPresent())
-                .toList();
-        ProjectLibraries recorded = ProjectLibraries.of(now);
-        if ((recorded.isKnown()
-                        && recorded.folderOutsideBuild(type).isEmpty()
-                        && recorded.isUnchanged()
-                        && givenLibraries().isEmpty())
-                || (areOfBuild && looksJustBuilt(type, ages))
-                || new SourceComparison(now, uncompiled, named).givesClassesOf(type, libraries(type))) {
+        if (isLeftByScript(type, now) || (areOfBuild && looksJustBuilt(type, ages))) {
             passed.add(comparison);
             return Optional.empty();
         }
-        Path cause = Stream.of(uncompiled, ages.changedInputs(), changed)
+        Predicate<Path> isOnClassPath =
+                source -> now.classFolderOf(source).filter(places::contains).isPresent();
+        List<Path> uncompiled =
+                ages.uncompiledSources().stream().filter(isOnClassPath).toList();
+        SourceComparison sources = new SourceComparison(now, uncompiled, named);
+        TrialCompilation.Result result = sources.of(type, libraries(type), isOnClassPath);
+        if (changed.isEmpty() ? result.different().isEmpty() : sources.areCurrent(result)) {
+            passed.add(comparison);
+            return Optional.empty();
+        }
+        return Optional.of(Stream.of(uncompiled, ages.changedInputs(), changed)
                 .flatMap(List::stream)
                 .min((one, other) -> Boolean.compare(named.contains(one), named.contains(other)))
-                .orElseThrow();
-        return Optional.of(message(cause, ages));
+                .map(cause -> message(cause, ages))
+                .orElseGet(result::difference));
+    }
+
+    private boolean isLeftByScript(Class<?> type, Project now) {
+        ProjectLibraries recorded = ProjectLibraries.of(now);
+        return recorded.isKnown()
+                && recorded.folderOutsideBuild(type).isEmpty()
+                && recorded.isUnchanged()
+                && givenLibraries().isEmpty();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,9 +39,15 @@ final class SourceComparison {
                 project.generatedSources().stream().map(SourceFile::read).toList();
     }
 
-    /** @param libraries the class path without the project's classes */
-    boolean givesClassesOf(Class<?> type, List<Path> libraries) {
+    /**
+     * @param libraries the class path without the project's classes
+     * @param isOnClassPath whether the command has the classes of the module with this source
+     */
+    TrialCompilation.Result of(Class<?> type, List<Path> libraries, Predicate<Path> isOnClassPath) {
         Set<Path> units = unitsOf(type, libraries);
+        TrialCompilation.withClaims(sourceOf(type).stream().toList(), project.sourceRoots()).stream()
+                .filter(isOnClassPath)
+                .forEach(units::add);
         List<Path> roots = Stream.of(
                         units.stream().map(SourceFile::read).map(SourceFile::root),
                         project.sourceRoots().stream(),
@@ -51,10 +58,13 @@ final class SourceComparison {
         Set<String> required = Stream.concat(Stream.of(type), used(type, libraries).stream())
                 .map(SourceComparison::fileOf)
                 .collect(Collectors.toSet());
-        return new TrialCompilation(units, roots, libraries)
-                .gives(type, required)
-                .filter(equal -> generated.stream().noneMatch(source -> isUsedAndOutdated(source, equal)))
-                .isPresent();
+        return new TrialCompilation(units, roots, libraries).comparedWith(type, required);
+    }
+
+    /** Whether the classes are equal, and none of them comes from a generated source that may be outdated itself. */
+    boolean areCurrent(TrialCompilation.Result result) {
+        return result.areAllEqual()
+                && generated.stream().noneMatch(source -> isUsedAndOutdated(source, result.equal()));
     }
 
     /** The sources from which the compiler finds all others that the class needs. */

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,14 +93,17 @@ public final class StaleClassCheck {
                         .ifPresentOrElse(projects::add, () -> loose.put(used, sources(used, place.get())));
             }
         }
-        loose.values().removeIf(List::isEmpty);
+        // the cache has copies of the sources beside their classes
+        loose.values().removeIf(found -> found.stream().allMatch(source -> source.startsWith(console.caches())));
         // Earshot's own classes may be on the path too
         loose.keySet()
                 .removeIf(used -> ClassOrigin.location(used)
                         .filter(ProjectLibraries.ofEarshot()::contains)
                         .isPresent());
         if (!loose.isEmpty()) {
-            checkLoose(type, loose);
+            LooseClassCheck.doubt(type, loose, places, console).ifPresent(doubt -> {
+                throw new InputException(doubt);
+            });
         }
         for (ProjectClassCheck each : projects) {
             each.doubt(type).ifPresent(doubt -> {
@@ -109,19 +111,6 @@ public final class StaleClassCheck {
             });
         }
         project.ifPresent(it -> checkUnlessJustBuilt(type, it, !projects.isEmpty()));
-    }
-
-    private void checkLoose(Class<?> type, Map<Class<?>, List<Path>> sources) {
-        LooseClassCheck.changedInput(type, sources, places, console.caches()).ifPresent(source -> {
-            String folders = sources.keySet().stream()
-                    .flatMap(used -> ClassOrigin.location(used).stream())
-                    .distinct()
-                    .map(place -> "'" + shown(place) + "'")
-                    .collect(Collectors.joining(" and "));
-            throw new InputException("'" + shown(source) + "' has changed since the classes in " + folders
-                    + " were compiled, so they may be outdated; delete them and compile again, or name the algorithm's"
-                    + " source file without them");
-        });
     }
 
     private void checkUnlessJustBuilt(Class<?> type, Project own, boolean usesClasses) {

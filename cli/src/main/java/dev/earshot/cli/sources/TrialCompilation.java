@@ -39,29 +39,56 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
     private static final int VERSION_OF_RELEASE_0 = 44;
 
     /**
-     * The resource names of all classes that the units compile to, if each equals the file that the type's loader has.
+     * How the classes that the units compile to compare with the files of a class loader, by their resource names.
      *
-     * @param required the resource names of classes that must be among them
+     * @param different those that the loader lacks, or has with other content
+     * @param isComplete whether all required classes were compiled
      */
-    Optional<Set<String>> gives(Class<?> type, Set<String> required) {
+    record Result(Set<String> equal, Set<String> different, boolean isComplete) {
+        boolean areAllEqual() {
+            return isComplete && different.isEmpty();
+        }
+
+        /** The error for classes that are not equal. */
+        String difference() {
+            return "'" + different.iterator().next()
+                    + "' is missing, or is not what the sources compile to, so the classes"
+                    + " are outdated or come from another compiler; delete them and compile again with this JDK, or name"
+                    + " the algorithm's source file without them";
+        }
+    }
+
+    /** The sources of an algorithm, with all that may hold its claims although nothing refers to them. */
+    static List<Path> withClaims(Collection<Path> ofAlgorithm, Collection<Path> roots) {
+        List<SourceFile> named = ofAlgorithm.stream().map(SourceFile::read).toList();
+        return Stream.concat(
+                        ofAlgorithm.stream(), InMemoryJavac.unitsOf(new SourcePath(named, List.copyOf(roots))).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** @param required the resource names of classes that the units must give */
+    Result comparedWith(Class<?> type, Set<String> required) {
         Set<String> open = new TreeSet<>(required);
+        Set<String> made = new HashSet<>();
         Set<String> equal = new HashSet<>();
         Set<List<String>> tried = new HashSet<>();
-        while (!open.isEmpty()) {
+        while (true) {
             // modules may be compiled with different options
             Optional<List<String>> options = open.stream()
                     .flatMap(file -> optionsOf(loaded(type, file)).stream())
                     .filter(candidate -> !tried.contains(candidate))
                     .findFirst();
             if (options.isEmpty()) {
-                return Optional.empty();
+                open.retainAll(made);
+                return new Result(equal, open, made.containsAll(required));
             }
             tried.add(options.get());
-            run(options.get())
-                    .forEach((file, content) -> (Arrays.equals(content, loaded(type, file)) ? equal : open).add(file));
+            Map<String, byte[]> files = run(options.get());
+            made.addAll(files.keySet());
+            files.forEach((file, content) -> (Arrays.equals(content, loaded(type, file)) ? equal : open).add(file));
             open.removeAll(equal);
         }
-        return Optional.of(equal);
     }
 
     /** The class file as the command sees it; empty if there is none. */

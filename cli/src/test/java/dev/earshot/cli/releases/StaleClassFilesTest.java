@@ -58,9 +58,12 @@ class StaleClassFilesTest {
         "run LastVoting --n 3 --timeout class:stale.InRound",
         "experiment --set protocol=LastVoting --set repetitions=1 --set timeout=class:stale.InRound"
     })
-    void so_it_does_wherever_a_class_file_fails_to_link(String command) {
+    void so_it_does_wherever_a_class_file_fails_to_link(String command) throws IOException {
+        // beside its sources, the jar would be refused as outdated
+        Path jar = Files.copy(CLASSES, folder.resolve("classes.jar"));
+
         CommandResult ran = CommandResult.in(folder, (Object[])
-                (command + " --classpath=" + CLASSES).split(" ", command.split(" ").length + 1));
+                (command + " --classpath=" + jar).split(" ", command.split(" ").length + 1));
 
         assertThat(ran.err()).contains("compile it again").doesNotContain("--classpath, too");
         assertThat(ran.exit()).isEqualTo(3);
