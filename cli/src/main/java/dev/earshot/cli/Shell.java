@@ -126,13 +126,18 @@ public final class Shell {
         ParseResult parsed = line.parseArgs(args).subcommand();
         if (parsed != null && parsed.commandSpec().userObject() instanceof ReportingCommand reporting) {
             OptionSpec format = parsed.commandSpec().findOption("--format");
-            // a mistyped format does not stand for the default one
-            if (parsed.errors().stream()
-                    .anyMatch(e -> e instanceof ParameterException bad && format.equals(bad.getArgSpec()))) {
+            // the mistake may be in the format, or in the name of that option
+            if (!parsed.errors().isEmpty() && !hasValidValue(parsed, format)) {
                 format.setValue(null);
             }
             reporting.removeEarlierReport(console);
         }
+    }
+
+    private static boolean hasValidValue(ParseResult parsed, OptionSpec option) {
+        return parsed.hasMatchedOption(option)
+                && parsed.errors().stream()
+                        .noneMatch(e -> e instanceof ParameterException bad && option.equals(bad.getArgSpec()));
     }
 
     private static Exit dispatch(Console console, Consumer<Command> prepare, ParseResult parsed) throws Exception {

@@ -59,13 +59,15 @@ class EarlierReportTest {
             verify OneThirdRule --claim missing --out r --format json   | earshot.json decided.jsonl
             verify OneThirdRule --quick --stability 3 --out r --format sarif | earshot.sarif decided.jsonl
             verify OneThirdRule --effort much --format html --out r     | earshot.html decided.jsonl
-            verify OneThirdRule --quik --out=r                          | earshot.txt decided.jsonl
+            verify OneThirdRule --fromat junit --out=r                  | earshot.txt earshot.json TEST-earshot.xml earshot.sarif earshot.html decided.jsonl
+            verify OneThirdRule --quik --format text --out=r            | earshot.txt decided.jsonl
             verify OneThirdRule --out r --format junit --claim          | TEST-earshot.xml decided.jsonl
-            verify OneThirdRule --format xml --out r                    | decided.jsonl
+            verify OneThirdRule --format xml --out r                    | earshot.txt earshot.json TEST-earshot.xml earshot.sarif earshot.html decided.jsonl
             verify Missing --format junit                               | ''
             explore Broken.java --n 3 --out r --format junit            | TEST-explored.xml
             explore Missing --n 3 --out r --format json                 | explored.json
             explore OneThirdRule --n many --out r --format html         | explored.html
+            explore Missing --n 3 --out r --format xml                  | explored.json TEST-explored.xml explored.html
             explore Missing --n 3 --out r                               | ''
             """)
     void a_failed_command_leaves_no_report_of_its_own(String command, String removed) {

@@ -13,7 +13,7 @@ public interface ReportingCommand {
     /** The folder of {@code --out}, if that is given. */
     Optional<Path> reportFolder();
 
-    /** The names of the files with verdicts that the command writes there, with its present options. */
+    /** The names of the files with verdicts that the command writes there, with its present options; those of all formats if its own is unknown. */
     List<String> reportNames();
 
     /**

@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -228,7 +229,10 @@ public final class ExploreCommand implements Command, ReportingCommand {
 
     @Override
     public List<String> reportNames() {
-        return form == null || form == Form.TEXT ? List.of() : List.of(form.fileName);
+        return (form == null ? Stream.of(Form.values()) : Stream.of(form))
+                .filter(it -> it != Form.TEXT)
+                .map(it -> it.fileName)
+                .toList();
     }
 
     private List<Protocol<?>> protocols(Console console) {

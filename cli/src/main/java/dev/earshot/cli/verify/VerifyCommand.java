@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -286,7 +287,9 @@ public final class VerifyCommand implements Command, ReportingCommand {
 
     @Override
     public List<String> reportNames() {
-        return format == null ? List.of(Decided.FILE) : List.of(format.fileName(), Decided.FILE);
+        Stream<Format> formats = format == null ? Stream.of(Format.values()) : Stream.of(format);
+        return Stream.concat(formats.map(Format::fileName), Stream.of(Decided.FILE))
+                .toList();
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */
