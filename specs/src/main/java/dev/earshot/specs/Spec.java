@@ -433,14 +433,19 @@ public final class Spec<P> {
     }
 
     /**
-     * States all that another specification states, which may be about a supertype of the processes.
+     * States all that another specification states, which may be about a supertype of the processes. Telling that is
+     * forbidden here stays forbidden.
      *
      * @since 0.10.0
      */
     @SuppressWarnings("unchecked")
     public void include(Specification<? super P> other) {
+        TellingStatement own = telling;
         // its claims only read processes, and each P is one of those that it expects
         ((Specification<P>) other).specify(this);
+        if (own != null && !own.isAllowed()) {
+            telling = own;
+        }
     }
 
     private <T> void include(List<T> stated, Function<T, String> name, Predicate<String> wanted, List<T> into) {
@@ -534,17 +539,28 @@ public final class Spec<P> {
      * output be {@linkplain #allowTelling told} to processes that have none yet.
      */
     public boolean agreesOnOutput() {
-        boolean agree = claims.stream()
-                .anyMatch(claim -> claim instanceof Claim.OfState<P> state
-                        && state.kind() != Claim.Kind.REACHABLE
-                        && state.after().isEmpty()
-                        && state.claim() instanceof Consensus.Agreement);
         boolean stay = claims.stream()
                 .anyMatch(claim -> claim instanceof Claim.OfPair<P> pair
                         && pair.kind() == Claim.Kind.STEP
                         && pair.after().isEmpty()
                         && pair.claim() instanceof Consensus.Irrevocability);
-        return agree && stay;
+        return stay && !agreements().isEmpty();
+    }
+
+    /**
+     * The names of the claims that are {@link Consensus#agreement()} in all states.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<String> agreements() {
+        return claims.stream()
+                .filter(claim -> claim instanceof Claim.OfState<P> state
+                        && state.kind() != Claim.Kind.REACHABLE
+                        && state.after().isEmpty()
+                        && state.claim() instanceof Consensus.Agreement)
+                .map(Claim::name)
+                .toList();
     }
 
     /** The synchrony class of the algorithm, derived from the assumptions. */

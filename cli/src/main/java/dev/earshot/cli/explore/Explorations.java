@@ -6,6 +6,7 @@ import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.ImpliedIrrevocability;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.OverallOutcome;
@@ -173,6 +174,12 @@ final class Explorations {
 
     private ExploredRuns runs(Protocol<?> protocol, ExplorationOptions options, ValuesNeeded needed) {
         Exploration exploration = Explorer.explore(protocol, options);
+        if (!(exploration instanceof Exploration.Refuted)) {
+            ImpliedIrrevocability.require(
+                    protocol,
+                    options.claims(),
+                    implied -> Explorer.explore(implied, all(options).withClaims()) instanceof Exploration.Refuted);
+        }
         List<ExploredRuns.Kept> kept = kept(protocol, options, exploration);
         List<AssumptionNeed> needs = question.needed() ? Explorer.need(protocol, all(options)) : List.of();
         Optional<StatePicture> picture =

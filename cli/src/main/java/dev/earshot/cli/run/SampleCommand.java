@@ -14,6 +14,7 @@ import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.ImpliedIrrevocability;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.ShardSet;
@@ -209,7 +210,18 @@ public final class SampleCommand extends Question implements Shardable {
         Optional<Sample> outages = steered.filter(it -> it.failure().isEmpty() && hasOutages(algorithm))
                 .map(any -> outages(algorithm, sampler));
         ToldResultsGap.note(console, algorithm);
-        return answer(console, algorithm, predicate, sample, steered, outages);
+        Answer answer = answer(console, algorithm, predicate, sample, steered, outages);
+        if (answer.exit() == Exit.HOLDS) {
+            ImpliedIrrevocability.require(
+                    algorithm,
+                    Set.of(),
+                    implied -> sampler.read(implied, group.n)
+                            .runs(sample.runs())
+                            .sample(done -> !isInterrupted())
+                            .failure()
+                            .isPresent());
+        }
+        return answer;
     }
 
     /** These runs depend on each other, so they are made here, also where workers or shards made the others. */

@@ -130,6 +130,23 @@ class TellingTest {
     }
 
     @Test
+    void an_included_specification_does_not_lift_a_prohibition() {
+        Specification<ToyPriceVote> allowing = Spec::allowTelling;
+
+        assertThat(ToyPriceVote.claiming(spec -> spec.include(allowing))
+                        .telling()
+                        .isOn())
+                .isTrue();
+        assertThat(ToyPriceVote.claiming(spec -> {
+                            spec.forbidTelling();
+                            spec.include(allowing);
+                        })
+                        .telling()
+                        .isOn())
+                .isFalse();
+    }
+
+    @Test
     void one_statement_allows_telling_and_may_except_claims() {
         Telling<ToyPriceVote> telling = ToyPriceVote.claiming(spec -> {
                     ToyPriceVote.claimLimit(spec);
