@@ -38,6 +38,7 @@ final class RepeatScript {
             List<String> arguments) {
         return START + " that was run with Earshot " + comment(version) + ".\n"
                 + "# Usage: sh " + RepeatFolder.SCRIPT + " [FOLDER], which gets the results; by default 'repeated'.\n"
+                + "# If earshot is not on the PATH, set EARSHOT to its absolute path, or to that of a project's script.\n"
                 + remarks.stream().map(remark -> "# " + comment(remark) + "\n").collect(Collectors.joining())
                 + copies.entrySet().stream()
                         .map(copy -> COPY + ContentHash.of(copy.getValue()) + " " + comment(copy.getKey()) + "\n")

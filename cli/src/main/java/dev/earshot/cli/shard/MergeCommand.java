@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         name = "merge",
         description = {
             "Merge the shards that experiment, sample or simulate made with --shard.",
-            "Output, files and exit code are those of the same command without --shard."
+            "Output, files and exit code are those of the same command without --shard. If that named a source file, give it again with --classpath."
         })
 public final class MergeCommand implements Command {
     @Spec
