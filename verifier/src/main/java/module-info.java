@@ -47,6 +47,8 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.cache to
             dev.earshot.cli;
+    exports dev.earshot.verifier.explore.search to
+            dev.earshot.cli;
     exports dev.earshot.verifier.explore.termination to
             dev.earshot.cli;
     exports dev.earshot.verifier.inference to

@@ -18,6 +18,7 @@ class NoticeTest {
                     + "|selenium|opentelemetry|guava|failureaccess|listenablefuture|j2objc|error_prone_annotations"
                     + "|auto-service|annotations"
                     + "|jedis|commons-pool2|gson|json|redis-authx-core"
+                    + "|japicmp|javassist|jakarta"
                     + "|archunit|json-schema-validator|itu|java-sarif|ecj|surefire|maven|plexus|org\\.eclipse\\.sisu)\\b.*");
 
     private record Library(String name, String licence, List<String> jars) {}

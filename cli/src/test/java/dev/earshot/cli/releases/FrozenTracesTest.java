@@ -74,10 +74,10 @@ class FrozenTracesTest {
     @Tag("medium")
     @ParameterizedTest
     @CsvSource({
-        "explore-LastVoting-for-ever, rounds 5 to 8 can repeat forever, 0",
-        "verify-WeakVote-all-decide-for-ever, round 1 can repeat forever, 1"
+        "explore-LastVoting-for-ever, rounds 5 to 8 can repeat forever",
+        "verify-WeakVote-all-decide-for-ever, round 1 can repeat forever"
     })
-    void a_lasso_replays_with_its_loop(String name, String loop, int exit) {
+    void a_lasso_replays_with_its_loop(String name, String loop) {
         FrozenRelease release = FrozenRelease.TENTH;
 
         CommandResult ran = CommandResult.in(
@@ -88,7 +88,7 @@ class FrozenTracesTest {
                 release.file("classes.jar"));
 
         assertThat(ran.out()).contains(" same=true", loop);
-        assertThat(ran.exit()).isEqualTo(exit);
+        assertThat(ran.exit()).isEqualTo(1);
     }
 
     @Tag("medium")

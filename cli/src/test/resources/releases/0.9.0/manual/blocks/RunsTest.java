@@ -61,21 +61,19 @@ class RunsTest {
 
     @Test
     void an_assumption_that_is_a_lambda_is_kept_by_every_sampled_round() {
-        var sample = Sampler.of(Protocol.of(() -> new LastVoting<Integer>(), RunsTest::coordinatorIsHeard), 3)
-                .runs(100)
-                .sample();
+        var protocol = Protocol.of(() -> new LastVoting<Integer>(), spec -> {
+            // region assume
+            spec.assume("everybody hears of the coordinator", g -> g.forAll(p -> g.heard(p, g.at(p.rotating(p.phase())))));
+            // endregion
+            spec.step(
+                    "everybody has heard of the coordinator",
+                    (before, after) -> before.forAll(p -> before.heard(p, before.at(p.rotating(p.phase())))));
+        });
+
+        var sample = Sampler.of(protocol, 3).runs(100).sample();
 
         assertThat(sample.failure()).isEmpty();
         assertThat(sample.rounds()).isGreaterThan(100);
-    }
-
-    private static void coordinatorIsHeard(Spec<LastVoting<Integer>> spec) {
-        // region assume
-        spec.assume("everybody hears of the coordinator", g -> g.forAll(p -> g.heard(p, g.at(p.rotating(p.phase())))));
-        // endregion
-        spec.step(
-                "everybody has heard of the coordinator",
-                (before, after) -> before.forAll(p -> before.heard(p, before.at(p.rotating(p.phase())))));
     }
 
     @Test

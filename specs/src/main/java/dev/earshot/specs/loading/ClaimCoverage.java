@@ -116,6 +116,9 @@ public record ClaimCoverage(List<String> problems, List<String> leftOut) {
 
     /** Where the author has to act. */
     private static String home(Class<?> process) {
+        if (ClassOrigin.isOfCatalogue(process)) {
+            return "in the specification of your own subclass or sequence of " + process.getSimpleName();
+        }
         String nested = "in a static class in " + process.getSimpleName() + " that implements "
                 + Specification.class.getSimpleName() + "<" + process.getSimpleName() + ">";
         return SpecificationLookup.of(process)

@@ -51,6 +51,9 @@ class DistinctTest {
 
             @Override
             public void update(Mailbox<Integer> in) {
+                if (decided()) {
+                    return;
+                }
                 if (in.has(rotating(0))) {
                     decide(in.from(rotating(0)));
                 } else if (coordinators() > 1 && in.has(rotating(1))) {
