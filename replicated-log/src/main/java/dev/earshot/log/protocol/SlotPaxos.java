@@ -157,6 +157,10 @@ public final class SlotPaxos<V> extends CoordinatedProcess<SlotPaxos.Input<V>, V
                     .then("the coordinator is sure", g -> g.forAll(p -> g.at(p.coord()).sure && p.ts == g.phase() + 1))
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have decided", Consensus.allDecided());
+            // a member that lags can be told a decision before its own fields show a part in it
+            spec.allowTelling(
+                    "a majority has taken part in a decision",
+                    "who is sure has decided what it accepted in this phase");
         }
 
         private void locking(Spec<SlotPaxos<V>> spec) {
