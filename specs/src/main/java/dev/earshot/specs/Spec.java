@@ -64,6 +64,8 @@ public final class Spec<P> {
     Enforced<P> enforced;
     /** Null unless the author has allowed or forbidden telling. */
     TellingStatement telling;
+    /** Null unless the author has stated {@link #decidesByMajority}. */
+    private MajorityClaim majority;
 
     /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
     public Spec(List<Class<?>> phase) {
@@ -218,6 +220,48 @@ public final class Spec<P> {
     /** Holds in some state of some run; a specification with such a claim cannot be vacuously true. */
     public void reachable(String name, StateClaim<P> claim) {
         claims.add(ofState(Claim.Kind.REACHABLE, name, claim));
+    }
+
+    /**
+     * Claims that no process computes a result until more than half of all processes have sent a message. The claim is
+     * about all inputs and all heard-of sets, also those that {@link #given}, {@link #assume} and {@link #enforce} exclude.
+     * It is false wherever a process can decide alone, as on an abort in two-phase commit.
+     *
+     * <p>Deployed members rely on it: an instance that a majority has not started has no result, so a read of it needs
+     * no answer from the others. A sequence does not inherit the claim from its parts. Stating it again changes nothing.
+     *
+     * @since 0.10.0
+     */
+    public void decidesByMajority() {
+        log.record(MajorityClaim.NAME);
+        claimMajority(new MajorityClaim(caller()));
+    }
+
+    private void claimMajority(MajorityClaim claim) {
+        if (majority == null) {
+            reserve(MajorityClaim.NAME);
+            majority = claim;
+        }
+    }
+
+    /**
+     * Whether {@link #decidesByMajority} is claimed.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean claimsMajority() {
+        return majority != null;
+    }
+
+    /**
+     * The call of {@link #decidesByMajority}, if there is one.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<MajorityClaim> majorityClaim() {
+        return Optional.ofNullable(majority);
     }
 
     /**
@@ -380,6 +424,7 @@ public final class Spec<P> {
             enforce(it.name(), it.claim());
             enforced = it;
         });
+        other.majorityClaim().filter(any -> wanted.test(MajorityClaim.NAME)).ifPresent(this::claimMajority);
         if (telling == null && other.telling != null) {
             telling = new TellingStatement(
                     other.telling.isAllowed(),

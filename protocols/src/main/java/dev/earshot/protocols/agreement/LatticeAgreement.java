@@ -80,6 +80,7 @@ public final class LatticeAgreement extends DecidingProcess<Boolean, PidSet> {
                     .then("all propose the same", g -> g.forAll(p -> g.forAll(q -> p.proposal.isSubsetOf(q.proposal))))
                     .when(PerRound.majority())
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
 
         /** Whether the set has the update of p, and only updates that there are. */

@@ -72,6 +72,7 @@ public final class Renaming<V extends Comparable<V>> extends DecidingProcess<V, 
             spec.termination("all are renamed once all hear of all")
                     .when(PerRound.complete())
                     .then("all have new names", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

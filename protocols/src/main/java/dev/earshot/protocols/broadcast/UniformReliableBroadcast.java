@@ -97,6 +97,7 @@ public final class UniformReliableBroadcast<V> extends DecidingProcess<V, V> {
                     .then("all hold its message", g -> g.forAll(p -> p.holds()))
                     .when(PerRound.majority())
                     .then("all have delivered its message", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

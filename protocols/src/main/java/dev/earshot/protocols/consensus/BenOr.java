@@ -115,6 +115,7 @@ public final class BenOr extends DecidingProcess<Boolean, Boolean> {
                     .from("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
 
         /** Where all start with one value, all vote in every phase and so nobody ever tosses a coin. */

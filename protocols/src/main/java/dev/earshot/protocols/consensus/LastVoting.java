@@ -163,6 +163,7 @@ public final class LastVoting<V> extends CoordinatedProcess<V, V> {
                     .then("the coordinator is ready", g -> g.forAll(p -> g.at(p.coord()).ready))
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

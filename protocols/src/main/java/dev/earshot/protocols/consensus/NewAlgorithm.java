@@ -142,6 +142,7 @@ public final class NewAlgorithm<V extends Comparable<V>> extends DecidingProcess
                     .then("all vote for it", g -> g.forAll(p -> p.ts == g.phase() + 1))
                     .when(PerRound.majority())
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

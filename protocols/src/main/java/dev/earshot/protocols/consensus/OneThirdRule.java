@@ -76,6 +76,7 @@ public final class OneThirdRule<V extends Comparable<V>> extends DecidingProcess
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when(PerRound.moreThan(2, 3))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

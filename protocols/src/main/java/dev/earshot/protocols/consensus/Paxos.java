@@ -165,6 +165,7 @@ public final class Paxos<V> extends CoordinatedProcess<V, V> {
                     .then("all have accepted it", g -> g.forAll(p -> p.ts == g.phase() + 1))
                     .when(PerRound.majority())
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

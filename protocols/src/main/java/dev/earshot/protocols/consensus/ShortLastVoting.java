@@ -136,6 +136,7 @@ public final class ShortLastVoting<V> extends CoordinatedProcess<V, V> {
                     .then("all have this phase's timestamp", g -> g.forAll(p -> p.ts == g.phase() + 1))
                     .when(PerRound.majority())
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -97,6 +97,7 @@ public final class GossipCounter extends DecidingProcess<Integer, PidMap<Integer
                             g -> g.forAll(p -> p.own() >= p.events && g.forAll(q -> q.counts.equals(p.counts))))
                     .when(PerRound.majority())
                     .then("all have put it out", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

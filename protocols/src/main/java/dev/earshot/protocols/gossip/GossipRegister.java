@@ -77,6 +77,7 @@ public final class GossipRegister<V extends Comparable<V>> extends DecidingProce
                     .then("all hold the same", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when(PerRound.majority())
                     .then("all have read", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -127,6 +127,7 @@ public final class LeaderLease extends CoordinatedProcess<Void, Integer> {
                     .then("all promise it one", g -> g.forAll(p -> p.holder == p.coord() && p.since == g.phase() + 1))
                     .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
                     .then("one leads since this phase", g -> g.exists(p -> p.decided() && p.decision() == g.phase()));
+            spec.decidesByMajority();
         }
     }
 }

@@ -182,6 +182,7 @@ public final class ViewChange<V> extends CoordinatedProcess<V, V> {
                             g -> g.forAll(p -> g.at(p.coord()).decided()))
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all have committed", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 

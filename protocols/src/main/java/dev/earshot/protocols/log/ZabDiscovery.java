@@ -141,6 +141,7 @@ public final class ZabDiscovery<V extends Comparable<V>> extends CoordinatedProc
                     .then("all follow", g -> g.forAll(p -> p.follows))
                     .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
                     .then("there is a leader", g -> g.exists(p -> p.decided() && p.established == p.promised));
+            spec.decidesByMajority();
         }
     }
 }
