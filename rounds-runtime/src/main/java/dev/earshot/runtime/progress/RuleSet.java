@@ -60,6 +60,9 @@ public record RuleSet(String row, int switches) {
     /** The rules of a policy that names none. */
     public static final RuleSet DEFAULT = RELEASE_0_8;
 
+    /** What users call {@link #DEFAULT}. */
+    public static final String DEFAULT_NAME = "default";
+
     /** The forms of rules, for messages. */
     public static final String FORMS =
             "those of a release, 0.5, 0.6, 0.7 or 0.8, or plain for rounds without help; single rules"
@@ -78,14 +81,14 @@ public record RuleSet(String row, int switches) {
     }
 
     /**
-     * Reads the name of a row, and changes to it, as in {@code 0.8 - memory - quiet} or {@code 0.5 + fallback}.
+     * Reads {@code default} or the name of a row, and changes to it, as in {@code default - memory - quiet}.
      *
      * @throws IllegalArgumentException if there is no such row or rule
      */
     public static RuleSet parse(String text) {
         String name = text.split("[\\s+-]", 2)[0];
         RuleSet rules = TABLE.stream()
-                .filter(it -> it.row.equals(name))
+                .filter(it -> name.equals(DEFAULT_NAME) ? it == DEFAULT : it.row.equals(name))
                 .findFirst()
                 .orElseThrow(() -> new UnknownFormException(text));
         String changes = text.substring(name.length()).stripTrailing();

@@ -42,6 +42,12 @@ class RuleSetTest {
     }
 
     @Test
+    void the_default_rules_are_called_default() {
+        assertThat(RuleSet.parse("default")).isEqualTo(RuleSet.DEFAULT);
+        assertThat(RuleSet.parse("default - quiet")).isEqualTo(RuleSet.DEFAULT.without(QUIET));
+    }
+
+    @Test
     void a_wrong_text_is_refused_with_the_part_that_is_wrong() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RuleSet.parse("0.4"))
