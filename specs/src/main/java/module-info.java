@@ -7,6 +7,7 @@
 @SuppressWarnings({"module", "exports"})
 open module dev.earshot.specs {
     requires com.fasterxml.jackson.core;
+    requires com.github.albfernandez.juniversalchardet;
     requires java.logging;
     requires jdk.unsupported;
     requires static ch.qos.logback.classic;
@@ -31,6 +32,10 @@ open module dev.earshot.specs {
             dev.earshot.verifier;
     exports dev.earshot.specs.diagram to
             dev.earshot.cli,
+            dev.earshot.verifier;
+    exports dev.earshot.specs.encoding to
+            dev.earshot.cli,
+            dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.loading to
             dev.earshot.cli,

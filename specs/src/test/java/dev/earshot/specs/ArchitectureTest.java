@@ -49,7 +49,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_file_format_knows_jackson = classes()
             .that()
-            .resideOutsideOfPackage("dev.earshot.specs.itf")
+            .resideOutsideOfPackages("dev.earshot.specs.itf", "dev.earshot.specs.encoding")
             .and()
             .haveNameNotMatching(".*\\.(LogbackGate|Log4jGate|Slf4jProvider)")
             .should()
@@ -62,6 +62,14 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.earshot.specs..", "java..", "org.jspecify..", "com.fasterxml.jackson.core.."));
+
+    @ArchTest
+    static final ArchRule the_decoding_of_text_knows_only_its_detector = classes()
+            .that()
+            .resideInAPackage("dev.earshot.specs.encoding")
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                    "dev.earshot.specs..", "java..", "org.jspecify..", "org.mozilla.universalchardet"));
 
     @ArchTest
     static final ArchRule the_gate_of_logback_knows_nothing_else_foreign = classes()

@@ -1,17 +1,10 @@
 package dev.earshot.runtime.text;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.earshot.specs.encoding.EncodedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
-import java.io.StringWriter;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A user's text file, within limits. It is UTF-8 or UTF-16, with or without a byte order mark, or else Windows-1252. A
+ * A user's text file, within limits. {@link EncodedText} finds its encoding. A
  * pipe or a device is read once, and must end within a second.
  *
  * <p>Every method throws {@link IllegalArgumentException}, with a message that names the file, if the file is missing,
  * is not text, or is past a limit.
  */
 public final class TextFile {
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+
     private static final int MAX_PIPE_BYTES = 64_000_000;
 
     /**
@@ -40,28 +33,26 @@ public final class TextFile {
      */
     public record Limits(long bytes, long lines, int lineLength) {}
 
-    private interface Bytes {
-        InputStream open() throws IOException;
+    /** The cause of the error for a file with zero bytes, such as one in UTF-16 without a byte order mark. */
+    public static final class NotTextException extends IOException {
+        private static final long serialVersionUID = 1L;
     }
 
     private final String name;
-    private final Bytes bytes;
-    private Charset charset = UTF_8;
-    private int byteOrderMark;
+    private final EncodedText text;
     private long lines;
 
-    private TextFile(String name, Bytes bytes) {
+    private TextFile(String name, EncodedText text) {
         this.name = name;
-        this.bytes = bytes;
+        this.text = text;
     }
 
     /** The whole text of a file of at most this many bytes, without a byte order mark. */
     public static String read(Path file, int maxBytes) {
-        TextFile text = open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes));
-        try (Reader reader = text.reader()) {
-            StringWriter all = new StringWriter();
-            reader.transferTo(all);
-            return all.toString();
+        try {
+            return open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes))
+                    .text
+                    .whole();
         } catch (IOException e) {
             throw unreadable(file.toString(), e);
         }
@@ -74,8 +65,10 @@ public final class TextFile {
      */
     public static TextFile open(Path file, String name, Limits limits) {
         try {
-            TextFile text = new TextFile(name, bytes(file, name, limits.bytes()));
-            text.detect(limits);
+            EncodedText.Source bytes = bytes(file, name, limits.bytes());
+            refuseArchive(bytes, name);
+            TextFile text = new TextFile(name, EncodedText.of(bytes));
+            text.scan(limits);
             return text;
         } catch (IOException e) {
             throw unreadable(name, e);
@@ -94,11 +87,7 @@ public final class TextFile {
 
     /** The text from its start, without a byte order mark. The caller closes it. */
     public Reader reader() throws IOException {
-        InputStream in = bytes.open();
-        in.skipNBytes(byteOrderMark);
-        return charset.equals(UTF_8)
-                ? new InputStreamReader(in, UTF_8.newDecoder())
-                : new InputStreamReader(in, charset);
+        return text.reader();
     }
 
     /** The error for a file that could not be read. */
@@ -109,7 +98,7 @@ public final class TextFile {
         return new IllegalArgumentException("'" + name + "' cannot be read: " + why, cause);
     }
 
-    private static Bytes bytes(Path file, String name, long maxBytes) throws IOException {
+    private static EncodedText.Source bytes(Path file, String name, long maxBytes) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isDirectory()) {
             throw new IllegalArgumentException("'" + name + "' is a folder; name a file");
@@ -153,33 +142,18 @@ public final class TextFile {
         }
     }
 
-    private void detect(Limits limits) throws IOException {
-        int[] head = new int[4];
+    private static void refuseArchive(EncodedText.Source bytes, String name) throws IOException {
+        int[] head = new int[3];
         try (InputStream in = bytes.open()) {
             for (int i = 0; i < head.length; i++) {
                 head[i] = in.read();
             }
         }
-        if (head[0] == 0xEF && head[1] == 0xBB && head[2] == 0xBF) {
-            byteOrderMark = 3;
-        } else if ((head[0] == 0xFF && head[1] == 0xFE) || (head[0] == 0xFE && head[1] == 0xFF)) {
-            charset = head[0] == 0xFF ? UTF_16LE : UTF_16BE;
-            byteOrderMark = 2;
-        } else if (head[0] > 0 && head[1] == 0 && head[3] <= 0) {
-            charset = UTF_16LE;
-        } else if (head[0] == 0 && head[1] > 0 && head[2] <= 0) {
-            charset = UTF_16BE;
-        } else if ((head[0] == 'P' && head[1] == 'K' && head[2] == 3) || (head[0] == 0xD0 && head[1] == 0xCF)) {
+        if ((head[0] == 'P' && head[1] == 'K' && head[2] == 3) || (head[0] == 0xD0 && head[1] == 0xCF)) {
             throw new IllegalArgumentException(
                     "'" + name + "' is a workbook or an archive; save it as a text file, such as CSV");
         } else if (head[0] == 0x1F && head[1] == 0x8B) {
             throw new IllegalArgumentException("'" + name + "' is compressed with gzip; unpack it first");
-        }
-        try {
-            scan(limits);
-        } catch (CharacterCodingException e) {
-            charset = WINDOWS_1252;
-            scan(limits);
         }
     }
 
@@ -195,7 +169,9 @@ public final class TextFile {
                     char c = buffer[i];
                     if (c == 0) {
                         throw new IllegalArgumentException(
-                                "'" + name + "' is not a text file: line " + (count + 1) + " has a zero byte");
+                                "'" + name + "' is not a text file: line " + (count + 1)
+                                        + " has a zero byte; if it is UTF-16 without a byte order mark, save it as UTF-8",
+                                new NotTextException());
                     } else if (c == '\r' || c == '\n') {
                         long at = position + i;
                         checkLine(count, at - lineStart, limits);

@@ -22,20 +22,34 @@ class TextFileTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8,false",
-        "UTF-8,true",
-        "UTF-16LE,true",
-        "UTF-16BE,true",
-        "UTF-16LE,false",
-        "UTF-16BE,false",
-        "windows-1252,false"
-    })
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "windows-1252,false"})
     void every_encoding_gives_the_same_text(String charset, boolean marked) throws IOException {
         String text = "São Paulo – 12 µs\r\n5 €\n";
         Path file = Files.writeString(folder.resolve("a"), (marked ? "\uFEFF" : "") + text, Charset.forName(charset));
 
         assertThat(TextFile.read(file, 100)).isEqualTo(text);
+    }
+
+    @Test
+    void no_character_of_utf_8_is_taken_for_one_of_a_code_page() throws IOException {
+        for (char letter : "§öáçóМ".toCharArray()) {
+            String text = "journal = J" + letter + "\n";
+
+            assertThat(TextFile.read(Files.writeString(folder.resolve("a"), text), 100))
+                    .isEqualTo(text);
+        }
+    }
+
+    @Test
+    void utf_16_without_a_byte_order_mark_is_refused() throws IOException {
+        for (String charset : new String[] {"UTF-16LE", "UTF-16BE"}) {
+            Path file = Files.writeString(folder.resolve("a"), "12 µs\n", Charset.forName(charset));
+
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> TextFile.open(file, "a", LIMITS))
+                    .withMessage(
+                            "'a' is not a text file: line 1 has a zero byte; if it is UTF-16 without a byte order mark, save it as UTF-8");
+        }
     }
 
     @Test
@@ -54,7 +68,9 @@ class TextFileTest {
 
     @Test
     void what_is_not_text_is_refused() {
-        refused("abcd\ne\0", "'a' is not a text file: line 2 has a zero byte");
+        refused(
+                "abcd\ne\0",
+                "'a' is not a text file: line 2 has a zero byte; if it is UTF-16 without a byte order mark, save it as UTF-8");
         refused("PK\3\4", "'a' is a workbook or an archive; save it as a text file, such as CSV");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TextFile.open(folder, "a", LIMITS))

@@ -14,9 +14,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.types.TypeResolver;
 import dev.earshot.specs.types.ValueType;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,8 +58,7 @@ public final class ItfFile {
     /** Reads the text twice, since the states may come before what is needed to read them. */
     private ItfFile(String name, TraceInputSource text) throws IOException {
         this.expect = new Expect(name);
-        Json.Record file =
-                expect.object(JsonReader.read(name, text.open(), json -> json.without("states")), "an ITF trace");
+        Json.Record file = expect.object(JsonReader.read(name, text, json -> json.without("states")), "an ITF trace");
         Json.Record meta = expect.object(expect.member(file, "#meta"), "the description of the trace");
         if (!meta.members().containsKey("earshot")) {
             throw expect.failed(
@@ -114,7 +111,7 @@ public final class ItfFile {
                         ? ApalacheTypes::withoutTags
                         : UnaryOperator.identity());
         expect.array(expect.member(file, "states"), "the states");
-        if (JsonReader.read(name, text.open(), json -> json.each("states", states::add)) == 0) {
+        if (JsonReader.read(name, text, json -> json.each("states", states::add)) == 0) {
             throw expect.failed(
                     expect.member(file, "states"), "there are no states; expected at least the initial one");
         }
@@ -140,17 +137,12 @@ public final class ItfFile {
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */
     public static ItfFile read(Path file) throws IOException {
-        try {
-            return read(file.toString(), file);
-        } catch (CharacterCodingException e) {
-            throw new MalformedFileException(file.toString(), new Json.At(1, 1), "the file is not text in UTF-8");
-        }
+        return read(file.toString(), file);
     }
 
     /**
      * Reads a file that has another name in messages.
      *
-     * @throws CharacterCodingException if it is not text in UTF-8 or UTF-16
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */
     public static ItfFile read(String name, Path file) throws IOException {
@@ -165,7 +157,7 @@ public final class ItfFile {
      */
     public static ItfFile parse(String name, String text) {
         try {
-            return new ItfFile(name, () -> new StringReader(text));
+            return new ItfFile(name, () -> JsonReader.FACTORY.createParser(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,7 +2,6 @@ package dev.earshot.specs.itf;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -103,7 +102,7 @@ sealed interface Json {
      */
     static Json parse(String file, String text) {
         try {
-            return JsonReader.read(file, new StringReader(text), JsonReader::value);
+            return JsonReader.read(file, () -> JsonReader.FACTORY.createParser(text), JsonReader::value);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.Reader;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,12 +67,12 @@ final class JsonReader {
     }
 
     /**
-     * Reads a text with one value, and closes it.
+     * Reads a text with one value.
      *
      * @throws MalformedFileException if it is not JSON, has numbers with a fraction, or is past a limit
      */
-    static <T> T read(String file, Reader text, Reading<T> reading) throws IOException {
-        try (JsonParser parser = FACTORY.createParser(text)) {
+    static <T> T read(String file, TraceInputSource text, Reading<T> reading) throws IOException {
+        try (JsonParser parser = text.open()) {
             JsonReader reader = new JsonReader(file, parser);
             try {
                 if (parser.nextToken() == null) {
@@ -92,6 +92,8 @@ final class JsonReader {
                 throw reader.failed(
                         "past a limit of traces: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
             }
+        } catch (CharConversionException e) {
+            throw new MalformedFileException(file, new Json.At(1, 1), "the file is not text in UTF-8");
         } catch (JsonEOFException e) {
             throw new MalformedFileException(
                     file, at(e.getLocation()), "the file ends in the middle of a value; it was cut off");

@@ -398,6 +398,6 @@ class ItfTest {
         Files.write(file, new byte[] {'"', (byte) 0xff});
         assertThatThrownBy(() -> ItfFile.read(file))
                 .isInstanceOf(MalformedFileException.class)
-                .hasMessage(file + ":1:1: the file is not text in UTF-8");
+                .hasMessage(file + ":1:3: not JSON: Invalid UTF-8 start byte 0xff");
     }
 }

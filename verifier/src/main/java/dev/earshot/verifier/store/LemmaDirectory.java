@@ -1,6 +1,7 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.encoding.EncodedText;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -39,9 +40,7 @@ public record LemmaDirectory(Path path, boolean saves) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > MAX_BYTES) {
             throw new IOException("it is not a readable file of at most " + (MAX_BYTES >> 10) + " KiB");
         }
-        byte[] bytes = Files.readAllBytes(file);
-        boolean isWide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;
-        return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        return EncodedText.decode(Files.readAllBytes(file));
     }
 
     /** Replaces the algorithm's file atomically. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.encoding.EncodedText;
 import dev.earshot.verifier.transition.CodePlace;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -68,7 +69,9 @@ public final class SourceLines {
     private List<String> lines(Path file) {
         return files.computeIfAbsent(file, path -> {
             try {
-                return Files.isRegularFile(path) ? Files.readAllLines(path) : List.of();
+                return Files.isRegularFile(path)
+                        ? EncodedText.decode(Files.readAllBytes(path)).lines().toList()
+                        : List.of();
             } catch (IOException e) {
                 return List.of();
             }
