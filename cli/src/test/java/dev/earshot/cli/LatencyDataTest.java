@@ -44,24 +44,28 @@ class LatencyDataTest {
 
     @Tag("medium")
     @Test
-    void a_warning_reaches_the_terminal_and_the_page() throws IOException {
+    void a_doubt_is_refused_and_the_reading_reaches_the_terminal_and_the_page() throws IOException {
         Files.writeString(folder.resolve("d.csv"), "latency_ms,density\n2,0.7\n4,0.29\n8,0.01\n");
-        String warning = "; warning: all rows count alike, but the delays are sorted beside the unused column density";
+        String options = "; options: ms, one way, column latency_ms, weights density";
 
-        Ran simulated = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv)");
+        Ran doubted = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv)");
+        Ran simulated =
+                Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv, weights density)");
         Ran studied = Ran.in(
                 folder,
                 "experiment",
                 "--set=protocol=OneThirdRule",
-                "--set=delay=measured(d.csv)",
+                "--set=delay=measured(d.csv, weights density)",
                 "--set=repetitions=1",
                 "--out=o");
 
-        assertThat(simulated.err()).contains(warning).endsWith("; options: ms, one way, column latency_ms\n");
+        assertThat(doubted.exit()).isEqualTo(3);
+        assertThat(doubted.err()).contains("the delays are sorted beside the unused column density", "'weights NAME'");
+        assertThat(simulated.err()).endsWith(options + "\n");
         assertThat(studied.err()).isEqualTo(simulated.err());
         assertThat(folder.resolve("o/report.html"))
                 .content(StandardCharsets.UTF_8)
-                .contains(warning);
+                .contains(options);
     }
 
     @ParameterizedTest

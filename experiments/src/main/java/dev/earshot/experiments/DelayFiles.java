@@ -3,6 +3,7 @@ package dev.earshot.experiments;
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.runtime.faults.Links;
+import dev.earshot.runtime.text.TextFile;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -93,7 +94,9 @@ final class DelayFiles {
             lines += file.lines();
             return () -> read;
         } catch (IllegalArgumentException e) {
-            if (rules == DelayFileRules.UNPARSED && e.getCause() instanceof NoSuchFileException) {
+            if (rules == DelayFileRules.UNPARSED
+                    && (e.getCause() instanceof NoSuchFileException
+                            || e.getCause() instanceof TextFile.NotTextException)) {
                 return () -> ABSENT;
             }
             return () -> {

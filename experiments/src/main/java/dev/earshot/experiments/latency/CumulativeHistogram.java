@@ -5,14 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Buckets that each count all delays up to their bound. A bound is drawn in proportion to what its bucket adds: the
- * counts 70, 95 and 100 give the weights 70, 25 and 5. What only +Inf adds goes to the highest finite bound, as in
- * Prometheus's {@code histogram_quantile}.
+ * counts 70, 95 and 100 give the weights 70, 25 and 5. What only +Inf adds has no length in the file, so it takes the
+ * option {@code overflow}.
  */
 @NullMarked
 final class CumulativeHistogram {
@@ -73,27 +74,36 @@ final class CumulativeHistogram {
         WeightedDelays weighted = new WeightedDelays(options);
         double below = 0;
         for (Bucket bucket : buckets.values()) {
-            double upTo = bucket.equals(highest) ? total : bucket.count();
+            double upTo = bucket.equals(highest) && options.overflow().isEmpty() ? total : bucket.count();
             if (upTo > below) {
                 weighted.add(scale.nanos(bucket.bound(), options.file(), bucket.line()), upTo - below);
             }
             below = upTo;
         }
+        if (total > highest.count()) {
+            addOverflow(weighted, buckets.lastKey(), total - highest.count(), total);
+        }
         return options.reading(
                 weighted.links(),
                 LabelMatcher.count(buckets.size(), "cumulative bucket")
                         + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")
-                        + ", " + scale.summary() + "; delays are rounded up to their bounds"
-                        + remarkOnOverflow(1 - highest.count() / total) + scale.hint());
+                        + ", " + scale.summary() + "; delays are rounded up to their bounds");
     }
 
-    private static String remarkOnOverflow(double share) {
-        return share == 0
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        "; %.3g %% of the delays exceed the highest bound, and are shortened to it",
-                        100 * share);
+    private void addOverflow(WeightedDelays weighted, double highest, double count, double total) {
+        Optional<Long> overflow = options.overflow();
+        if (overflow.isEmpty()) {
+            options.doubt(String.format(
+                    Locale.ROOT,
+                    "%.3g %% of the delays exceed the highest bound; say how long they are, as in 'overflow %dms'",
+                    100 * count / total,
+                    (long) Math.ceil(2 * highest / 1e6)));
+        } else if (overflow.get() < Math.round(highest)) {
+            throw new IllegalArgumentException("the option 'overflow' is below the highest bound of " + options.file()
+                    + "; it is for the delays above that bound");
+        } else {
+            weighted.add(scale.oneWay((double) overflow.get()), count);
+        }
     }
 
     private NavigableMap<Double, Bucket> summed() {

@@ -28,6 +28,10 @@ final class DelayColumnChooser {
     private static final Pattern CLOCK = Pattern.compile(
             "(time|t|zeit|elapsed|offset|clock|start|sent)( (in )?[mun]?s| secs?| seconds)?|s|secs?|seconds?");
 
+    /** The names of columns that number the rows, or tell their time. */
+    private static final Pattern POSITION = Pattern.compile("i|run|probe|row|iteration|unnamed 0"
+            + "|(.* )?(seq|seqno|sequence|index|idx|id|uuid|nr|timestamp|time stamp|ts|epoch|date|datetime|datum|utc)");
+
     /** Dates, times of day, addresses and sequence numbers, whose digits are no quantities. */
     private static final Pattern STAMP = Pattern.compile(
             "[0-9]{1,4}([-./])\\w{1,3}\\1[0-9][0-9.]*|[0-9]{1,4}:[0-9][-+0-9:.,]*|1[0-9]{9}[0-9.]*|(seq|id)=[0-9]+");
@@ -221,7 +225,7 @@ final class DelayColumnChooser {
     }
 
     /** The first other column that looks like the times at which the delays were measured. */
-    Optional<Integer> times(int delays) {
+    private Optional<Integer> times(int delays) {
         return IntStream.range(0, columns.width())
                 .filter(column -> column != delays)
                 .filter(column ->
@@ -234,6 +238,36 @@ final class DelayColumnChooser {
                                                 || (columns.name(column).isEmpty() && !columns.isIndex(column)))))
                 .boxed()
                 .findFirst();
+    }
+
+    /** Whether the header says that the column numbers the rows or has their times, as that of pandas does by its gap. */
+    boolean namesPosition(int column) {
+        return namesClock(column)
+                || POSITION.matcher(LabelMatcher.words(columns.name(column))).matches()
+                || (column == 0 && !columns.names().isEmpty() && columns.name(0).isEmpty() && columns.isIndex(0));
+    }
+
+    /** Whether the header says that the column has something else than the frequencies of a histogram. */
+    boolean namesNoWeights(int column) {
+        return namesPosition(column)
+                || LabelMatcher.words(columns.name(column))
+                        .matches("packet|(.* )?(ttl|bytes|port|hops?|status|code|retries|attempts?|loss|jitter)");
+    }
+
+    /** Whether the header says that the column has lengths of time. A unit alone may be that of a clock. */
+    boolean namesDurations(int column) {
+        return isDelay(column)
+                || LabelMatcher.words(columns.name(column)).matches("(.* )?(duration|dauer|took|response time)( .*)?");
+    }
+
+    /** The first other column that has times, or numbers that nothing explains and that may be times. */
+    Optional<Integer> possibleTimes(int delays) {
+        return times(delays)
+                .or(() -> columns.numeric().stream()
+                        .filter(column -> column != delays && !columns.isIndex(column) && !isDelay(column))
+                        .filter(column ->
+                                namesClock(column) || columns.name(column).isEmpty() || !isBookkeeping(column))
+                        .findFirst());
     }
 
     boolean namesClock(int column) {

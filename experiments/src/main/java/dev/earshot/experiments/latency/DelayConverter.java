@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class DelayConverter {
     private static final Pattern ROUND_TRIP = Pattern.compile("(?i)(?<![a-z])(s?rtts?|round.?trips?|ping)(?![a-z])");
 
+    private static final Pattern ONE_WAY = Pattern.compile("(?i)(?<![a-z])(one.?way|owd)(?![a-z])");
+
+    private final DelayFileOptions options;
     private final CellNumberParser numbers;
     private final @Nullable DelayUnit given;
     private final boolean halved;
-    private final boolean suggestsRoundTrips;
+
     private final LongSummaryStatistics range = new LongSummaryStatistics();
     /** The nanoseconds of a 1 without a unit; NaN if nothing says it. */
     private final double bare;
@@ -35,12 +38,16 @@ final class DelayConverter {
             Optional<String> stated,
             String heading,
             Direction usual) {
+        this.options = options;
         this.numbers = numbers;
         this.given = options.unit().orElse(null);
         this.halved = options.direction().orElse(usual) == Direction.ROUND_TRIP;
-        this.suggestsRoundTrips = options.direction().isEmpty()
-                && (given == null || !given.isScaled())
-                && ROUND_TRIP.matcher(heading).find();
+        if (options.direction().isEmpty()
+                && (given == null || !given.isHalved())
+                && ROUND_TRIP.matcher(heading).find()
+                && !ONE_WAY.matcher(heading).find()) {
+            options.doubt("it speaks of round trips; add the option 'round trip' to halve them, or 'one way'");
+        }
         if (given != null
                 && !options.isUnitForced()
                 && !stated.orElse(given.symbol()).equals(given.symbol())) {
@@ -67,8 +74,15 @@ final class DelayConverter {
             throw new IllegalArgumentException(
                     file + ":" + line + ": '" + cell + "' is no delay, from 0 to a million seconds");
         }
+        return oneWay(nanos);
+    }
+
+    /** The delay of a message for a time in the terms of the file. */
+    long oneWay(double nanos) {
         long rounded = Math.round(halved ? nanos / 2 : nanos);
-        range.accept(rounded);
+        if (rounded > 0 || !options.zerosAreLost()) {
+            range.accept(rounded);
+        }
         return rounded;
     }
 
@@ -108,17 +122,9 @@ final class DelayConverter {
         return direction + ", " + (least.equals(most) ? "" : least + " to ") + most + " ms";
     }
 
-    /** What ends the summary if the header speaks of round trips and the delays are not halved. */
-    String hint() {
-        return suggestsRoundTrips && !halved ? "; if these are round trips, add the option 'round trip'" : "";
-    }
-
-    /** What the summary says of so many samples that are zero, as many tools write a lost probe. */
-    static String remarkOnZeros(long zeros) {
-        return zeros == 0
-                ? ""
-                : "; " + LabelMatcher.count(zeros, "delay")
-                        + " of zero, perhaps of lost probes, which 'loss' can model";
+    /** Whether a name says if its numbers are round trips. */
+    static boolean namesDirection(String words) {
+        return ROUND_TRIP.matcher(words).find() || ONE_WAY.matcher(words).find();
     }
 
     private static String millis(long nanos) {

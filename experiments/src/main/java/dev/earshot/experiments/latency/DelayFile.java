@@ -43,11 +43,7 @@ public final class DelayFile {
      * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
      * @param options that give these delays, with what was inferred, as in {@code ms, one way, column rtt}
      */
-    public record Reading(Links links, String summary, String options) {
-        Reading with(String remark) {
-            return new Reading(links, summary + remark, options);
-        }
-    }
+    public record Reading(Links links, String summary, String options) {}
 
     private final DelayFileOptions options;
     private final Path path;
@@ -76,12 +72,15 @@ public final class DelayFile {
         return open(text, List.of(directory), rules);
     }
 
-    /** The same, from the first of these folders that has the file. */
+    /** The same, from the one of these folders that has the file. A stored study takes the first, as its runs did. */
     public static DelayFile open(String text, List<Path> directories, DelayFileRules rules) {
         DelayFileOptions options = DelayFileOptions.of(text, rules);
         List<Path> places = directories.stream()
                 .map(directory -> UserPaths.resolve(directory, options.file()))
                 .toList();
+        if (rules == DelayFileRules.NEW_STUDY) {
+            UserPaths.requireUnambiguous(options.file(), places);
+        }
         Path path = places.stream()
                 .filter(Files::exists)
                 .findFirst()

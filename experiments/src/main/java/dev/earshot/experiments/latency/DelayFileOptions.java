@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,24 +39,40 @@ final class DelayFileOptions {
         RANDOM
     }
 
+    /** What a delay of 0 is. */
+    private enum Zeros {
+        LOST,
+        KEPT
+    }
+
+    /** What an empty line of a trace is. */
+    private enum EmptyLines {
+        LOST,
+        SKIPPED
+    }
+
     private enum Name {
         BARE_UNIT("ms", true, true),
         DIRECTION("round trip, one way", true, true),
         UNIT("unit ms", true, true),
         COLUMN("column NAME", true, true),
-        WEIGHTS("weights NAME", true, false),
+        WEIGHTS("weights NAME", true, true),
         CUMULATIVE("cumulative", true, false),
+        OVERFLOW("overflow 2s", true, false),
+        ZEROS("zeros lost", true, true),
         METRIC("metric NAME", true, true),
         HOST("host NAME", true, false),
         PLACES("places NAMES", false, true),
         SIGMA("sigma 0.3", false, true),
         SIZE("size 3", false, true),
+        DIAGONAL("diagonal none", false, true),
         SEPARATOR("separator comma", true, true),
         DECIMAL("decimal comma", true, true),
         SKIP("skip 2", true, true),
         TIME("time COLUMN", false, false),
         TIME_UNIT("times in s", false, false),
         EVERY("every 100ms", false, false),
+        EMPTY("empty lines lost", false, false),
         START("start random", false, false);
 
         private final String example;
@@ -85,6 +103,9 @@ final class DelayFileOptions {
     /** What the readers took from the file in place of an option. It is printed, and has no effect. */
     private final Map<Name, String> inferred = new EnumMap<>(Name.class);
 
+    /** What the readers could not tell from the file and the options, each with the option that settles it. */
+    private final Set<String> doubts = new LinkedHashSet<>();
+
     /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
     final boolean former;
 
@@ -114,7 +135,7 @@ final class DelayFileOptions {
         }
         // the two halves of 0,5ms or sigma 0,3
         for (int i = rest.size() - 2; i >= 0; i--) {
-            if (rest.get(i).strip().matches("(sigma |unit |every )?[0-9]+")
+            if (rest.get(i).strip().matches("(sigma |unit |every |overflow )?[0-9]+")
                     && rest.get(i + 1).matches("[0-9]+ ?\\p{L}*")) {
                 rest.set(i, rest.get(i) + "," + rest.remove(i + 1));
             }
@@ -129,7 +150,15 @@ final class DelayFileOptions {
         } else if (options.timeUnit().isPresent() && options.time().isEmpty()) {
             throw new IllegalArgumentException(
                     "the unit of the times needs their column; add the option 'time COLUMN'");
+        } else if (options.matrix && options.weights().isPresent()) {
+            throw new IllegalArgumentException(
+                    "a matrix has no weights; keep one row for each link, or one for each sample");
         }
+        // a wrong value is an error even if the file does not need the option
+        options.zerosAreLost();
+        options.emptyLinesAreLost();
+        options.lacksDiagonal();
+        options.overflow();
         return options;
     }
 
@@ -214,8 +243,60 @@ final class DelayFileOptions {
         inferred.put(Name.TIME_UNIT, "in " + unit);
     }
 
-    /** The reading, with the options that were given and those that were noted. */
+    /** Makes {@link #reading} refuse the file, so that one error names all options that it needs. */
+    void doubt(String why) {
+        if (!stored) {
+            doubts.add(why);
+        }
+    }
+
+    /** Whether a delay is a measurement. One of 0 is a doubt unless an option says what it is. */
+    boolean isMeasured(long nanos) {
+        if (nanos == 0 && !values.containsKey(Name.ZEROS)) {
+            doubt(
+                    "it has a delay of 0, which many tools write for a lost probe; add the option 'zeros lost' or 'zeros kept'");
+        }
+        return nanos > 0 || !zerosAreLost();
+    }
+
+    boolean zerosAreLost() {
+        return oneOf(get(Name.ZEROS).orElse("kept"), List.of(Zeros.values())) == Zeros.LOST;
+    }
+
+    boolean saysWhatEmptyLinesAre() {
+        return values.containsKey(Name.EMPTY);
+    }
+
+    boolean emptyLinesAreLost() {
+        return oneOf(get(Name.EMPTY).orElse("skipped").replaceFirst("^lines\\s+", ""), List.of(EmptyLines.values()))
+                == EmptyLines.LOST;
+    }
+
+    /** Whether an option says that the longest edge of a triangle has links. */
+    boolean lacksDiagonal() {
+        if (!get(Name.DIAGONAL).orElse("none").equals("none")) {
+            throw new IllegalArgumentException(
+                    "the option is 'diagonal none'; a triangle with a diagonal takes 'size N'");
+        }
+        return values.containsKey(Name.DIAGONAL);
+    }
+
+    /** The nanoseconds that stand for what exceeds the highest bound of a histogram. */
+    Optional<Long> overflow() {
+        return get(Name.OVERFLOW).map(text -> NamedValues.span(text).toNanos());
+    }
+
+    /**
+     * The reading, with the options that were given and those that were noted.
+     *
+     * @throws IllegalArgumentException if a reader has a doubt
+     */
     DelayFile.Reading reading(Links links, String summary) {
+        if (!doubts.isEmpty()) {
+            String all = String.join(". Also, ", doubts);
+            doubts.clear();
+            throw new IllegalArgumentException(file + " can mean two things: " + all);
+        }
         Map<Name, String> all = new EnumMap<>(inferred);
         all.putAll(values);
         return new DelayFile.Reading(
@@ -237,12 +318,17 @@ final class DelayFileOptions {
 
     /** Whether the trace is replayed by its clock, and not row by row. */
     boolean isTimed() {
-        return values.containsKey(Name.TIME) || values.containsKey(Name.EVERY);
+        return time().isPresent() || values.containsKey(Name.EVERY);
+    }
+
+    /** Whether it is a trace, and no option says if its rows have times. */
+    boolean leavesClockOpen() {
+        return trace && !values.containsKey(Name.TIME) && !values.containsKey(Name.EVERY);
     }
 
     /** The column of times. */
     Optional<String> time() {
-        return unquoted(Name.TIME);
+        return unquoted(Name.TIME).filter(name -> !name.equals("none"));
     }
 
     Optional<DelayUnit> timeUnit() {

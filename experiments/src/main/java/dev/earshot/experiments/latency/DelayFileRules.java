@@ -4,7 +4,7 @@ package dev.earshot.experiments.latency;
 public enum DelayFileRules {
     /** For new runs: a file that may be something else than delays is refused. */
     NEW_STUDY,
-    /** For stored runs: the same delays, but a file is not refused for a doubt that their release did not have. */
+    /** For stored runs: the same delays, but a file is not refused for a doubt. */
     STORED_STUDY,
     /** For runs of 0.5.0 or before, which also repeat that release's misreadings. */
     RELEASE_0_5,

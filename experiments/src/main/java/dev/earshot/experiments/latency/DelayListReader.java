@@ -8,7 +8,9 @@ import dev.earshot.experiments.table.TableRow;
 import dev.earshot.runtime.text.TextFile;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -29,9 +31,6 @@ final class DelayListReader {
     private final MetricRowFilter metrics;
     private long delays;
     private long missing;
-    private long zeros;
-    /** Between two rows; 0 if there is none. */
-    private long firstEmptyLine;
 
     private DelayListReader(ColumnLayout columns, int column, DelayFileOptions options) {
         this.columns = columns;
@@ -98,8 +97,17 @@ final class DelayListReader {
                 options,
                 columns.numbers(column),
                 DelayUnit.inColumnName(name).or(() -> DelayUnit.inTitle(columns.title())),
-                LabelMatcher.words(name),
+                heading(columns, column, options),
                 Direction.ONE_WAY);
+    }
+
+    /** The words that may say whether a column has round trips: its name, or else the title and the name of its metric. */
+    static String heading(ColumnLayout columns, int column, DelayFileOptions options) {
+        String name = LabelMatcher.words(columns.name(column));
+        String metric = options.metric()
+                .filter(chosen -> !chosen.equals("all"))
+                .orElseGet(() -> String.join(" ", columns.body().get(0).cells()));
+        return DelayConverter.namesDirection(name) ? name : LabelMatcher.words(columns.title() + " " + metric);
     }
 
     private static DelayFile.Reading read(ColumnLayout columns, DelayFileOptions options) {
@@ -114,19 +122,18 @@ final class DelayListReader {
         if (weights.isEmpty() && options.column().isEmpty() && !options.saysRowsAreSamples()) {
             if (IntStream.range(0, Math.max(2, column))
                     .anyMatch(other -> PercentileTableReader.mayLabel(columns, other))) {
-                throw new IllegalArgumentException(options.file()
-                        + " may be a table of percentiles; give their column the header 'percentile', or add the option 'column "
-                        + columns.label(column) + "' to take all rows as equally likely");
+                throw new IllegalArgumentException(
+                        options.file()
+                                + " may be a table of percentiles; give their column the header 'percentile', or add the option 'weights none' to take all rows as equally likely");
             }
             choice.weights(column).ifPresent(found -> {
                 throw new IllegalArgumentException(options.file() + " may be a histogram; add the option 'weights "
-                        + columns.label(found) + "', or 'column " + columns.label(column)
-                        + "' to take all rows as equally likely");
+                        + columns.label(found) + "', or 'weights none' to take all rows as equally likely");
             });
             choice.bins(column).filter(bins -> !options.stored).ifPresent(bins -> {
                 throw new IllegalArgumentException(options.file() + " may be a histogram; add the options 'column "
-                        + (bins + 1) + ", weights " + (column + 1) + "', or 'column " + (column + 1)
-                        + "' if that column has delays and no counts");
+                        + (bins + 1) + ", weights " + (column + 1) + "', or 'weights none' if column " + (column + 1)
+                        + " has delays and no counts");
             });
         }
         if (times.equals(Optional.of(column))) {
@@ -147,22 +154,15 @@ final class DelayListReader {
                     samples.add(nanos);
                     order.add((double) nanos);
                 },
-                row -> {});
-        DelayColumnChooser chooser = new DelayColumnChooser(columns);
-        Optional<Integer> times = options.isTrace() ? chooser.times(column) : Optional.empty();
-        IntStream others = IntStream.range(0, columns.width())
-                .filter(other -> !(times.equals(Optional.of(other)) && chooser.namesClock(other)));
-        String warning =
-                options.saysRowsAreSamples() ? "" : HistogramWarnings.ofSamples(columns, column, order, others);
-        return options.reading(
-                samples.links(options),
-                summary("")
-                        + times.map(found -> DelaySamples.remarkOnTimes(columns.option(found)))
-                                .orElse("")
-                        + (warning.isEmpty()
-                                ? ""
-                                : warning
-                                        + ", so add the option 'weights NAME' or 'cumulative' for a histogram, or else 'weights none'"));
+                row -> {},
+                line -> {});
+        HistogramDoubts.ofSamples(columns, options, column, order, IntStream.range(0, columns.width()));
+        if (options.leavesClockOpen()) {
+            new DelayColumnChooser(columns)
+                    .possibleTimes(column)
+                    .ifPresent(found -> options.doubt(DelaySamples.doubtAboutTimes(columns.option(found))));
+        }
+        return options.reading(samples.links(options), summary(""));
     }
 
     private DelayFile.Reading timed(Optional<Integer> times) {
@@ -171,16 +171,24 @@ final class DelayListReader {
             double interval = (double) options.interval().orElseThrow();
             return row -> interval * trace.rows();
         });
-        forEachSample((row, nanos) -> trace.add(clock.applyAsDouble(row), nanos, row.line()), row -> {
-            if (times.map(found -> !CellNumberParser.isMissing(row.cell(found))).orElse(true)) {
-                trace.add(clock.applyAsDouble(row), TimedTrace.LOST, row.line());
-            }
-        });
-        return trace.reading(summary("")
-                + (times.isPresent() || firstEmptyLine == 0
-                        ? ""
-                        : "; warning: line " + firstEmptyLine
-                                + " is empty and takes no interval, so write NaN for a lost probe"));
+        forEachSample(
+                (row, nanos) -> trace.add(clock.applyAsDouble(row), nanos, row.line()),
+                row -> {
+                    if (times.map(found -> !CellNumberParser.isMissing(row.cell(found)))
+                            .orElse(true)) {
+                        trace.add(clock.applyAsDouble(row), TimedTrace.LOST, row.line());
+                    }
+                },
+                line -> {
+                    if (times.isEmpty() && options.emptyLinesAreLost()) {
+                        trace.add(clock.applyAsDouble(new TableRow(line, List.of())), TimedTrace.LOST, line);
+                    } else if (times.isEmpty() && !options.saysWhatEmptyLinesAre()) {
+                        options.doubt(
+                                "an empty line among its rows may take an interval; add the option 'empty lines lost'"
+                                        + " if it is a lost probe, or else 'empty lines skipped'");
+                    }
+                });
+        return trace.reading(summary(""));
     }
 
     private ToDoubleFunction<TableRow> clockIn(int times) {
@@ -188,16 +196,16 @@ final class DelayListReader {
         return row -> parser.sinceFirst(row.cell(times), row.line());
     }
 
-    private void forEachSample(ObjLongConsumer<TableRow> action, Consumer<TableRow> withoutValue) {
+    private void forEachSample(
+            ObjLongConsumer<TableRow> action, Consumer<TableRow> withoutValue, LongConsumer emptyLine) {
         SummaryRowDetector footer = new SummaryRowDetector(columns, column);
         forEachDelay(
-                row -> {
-                    long nanos = nanos(row);
+                (row, nanos) -> {
                     action.accept(row, nanos);
-                    zeros += nanos == 0 ? 1 : 0;
                     footer.add(row, nanos);
                 },
-                withoutValue);
+                withoutValue,
+                emptyLine);
         if (!isColumnGiven) {
             footer.requireNone();
         }
@@ -207,42 +215,46 @@ final class DelayListReader {
         CellNumberParser numbers = columns.numbers(weights);
         WeightedDelays weighted = new WeightedDelays(options);
         forEachDelay(
-                row -> {
-                    long nanos = nanos(row);
+                (row, nanos) -> {
                     try {
                         weighted.add(nanos, numbers.parse(row.cell(weights)).value());
                     } catch (IllegalArgumentException e) {
                         throw new IllegalArgumentException(table.where(row) + ": " + e.getMessage(), e);
                     }
                 },
-                row -> {});
-        String warning =
-                options.saysWhetherCumulative() ? "" : HistogramWarnings.ofWeights(columns.name(weights), weighted);
-        return options.reading(weighted.links(), summary(" weighted by " + columns.label(weights)) + warning);
+                row -> {},
+                line -> {});
+        HistogramDoubts.ofWeights(options, columns.name(weights), weighted);
+        return options.reading(weighted.links(), summary(" weighted by " + columns.label(weights)));
     }
 
     private long nanos(TableRow row) {
         return scale.nanos(metrics.delay(row), table.file().name(), row.line());
     }
 
-    private void forEachDelay(Consumer<TableRow> action, Consumer<TableRow> withoutValue) {
+    private void forEachDelay(
+            ObjLongConsumer<TableRow> action, Consumer<TableRow> withoutValue, LongConsumer emptyLine) {
         long first = columns.body().get(0).line();
         int width = isColumnGiven || !columns.names().isEmpty() ? columns.width() : narrowest();
         int allowed = columns.names().size() > 1 ? columns.names().size() : width;
         long[] previous = {first};
+        RowLabels labels = new RowLabels(columns, options, Set.of(column));
         table.forEachWhile(row -> {
-            if (firstEmptyLine == 0 && row.line() > previous[0] + 1) {
-                firstEmptyLine = previous[0] + 1;
+            for (long line = previous[0] + 1; line < row.line(); line++) {
+                emptyLine.accept(line);
             }
             previous[0] = Math.max(first, row.line());
             if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row) && metrics.admits(row)) {
                 check(row, allowed);
-                if (CellNumberParser.isMissing(row.cell(column))) {
+                long nanos = CellNumberParser.isMissing(row.cell(column)) ? TimedTrace.LOST : nanos(row);
+                // a bucket at 0 may be empty, so its weight decides
+                if (nanos == TimedTrace.LOST || (options.weights().isEmpty() && !options.isMeasured(nanos))) {
                     missing++;
                     withoutValue.accept(row);
                 } else {
                     delays++;
-                    action.accept(row);
+                    labels.add(row);
+                    action.accept(row, nanos);
                 }
             }
             return true;
@@ -317,6 +329,6 @@ final class DelayListReader {
                 + ", "
                 + scale.summary()
                 + (missing == 0 ? "" : "; " + LabelMatcher.count(missing, "row") + " without a value left out")
-                + DelayConverter.remarkOnZeros(zeros) + metrics.remark() + scale.hint();
+                + metrics.remark();
     }
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param heading the text of the title and the corner
  * @param unit the symbol of the unit that the title or the header states
  * @param isMirrored whether a missing delay is that of the opposite direction
- * @param warning what ends the summary if the rows of a link may be a histogram; else empty
  */
 record DelayMatrix(
         List<String> places,
@@ -22,8 +21,7 @@ record DelayMatrix(
         CellNumberParser numbers,
         String heading,
         Optional<String> unit,
-        boolean isMirrored,
-        String warning) {
+        boolean isMirrored) {
     /** A cell, its line, and the previous sample of the same link. */
     record Cell(String text, long line, @Nullable Cell previous) {
         Cell(String text, long line) {

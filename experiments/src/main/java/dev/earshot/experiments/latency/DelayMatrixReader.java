@@ -7,6 +7,7 @@ import dev.earshot.experiments.table.TableRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,8 +84,7 @@ final class DelayMatrixReader {
                                 .toList()),
                 LabelMatcher.words(layout.heading()),
                 layout.unit(),
-                isTriangle(cells, places.size()),
-                "");
+                isTriangle(cells, places.size()));
     }
 
     /** By name if rows and columns share names, else by position; -1 for a row that has no column. */
@@ -116,7 +116,45 @@ final class DelayMatrixReader {
             throw new IllegalArgumentException("the rows and the columns of " + options.file() + " name different"
                     + " places; choose among those that are in both with the option 'places'");
         }
-        return moved || width != rows.size() ? named : IntStream.range(0, width).toArray();
+        if (moved || width != rows.size()) {
+            return named;
+        }
+        unmatchedLabel()
+                .ifPresent(label -> options.doubt("the row " + CellNumberParser.shorten(label)
+                        + " has no column of its name in its place; give both edges the same names, or add the option 'size "
+                        + width
+                        + "' if the columns are in the order of the rows"));
+        return IntStream.range(0, width).toArray();
+    }
+
+    /** A row that the header does not name in its place. Columns or rows that are only numbered have nothing but their order. */
+    private Optional<String> unmatchedLabel() {
+        if (isNumbered(labels) || (!names.isEmpty() && isNumbered(names))) {
+            return Optional.empty();
+        } else if (!names.isEmpty()) {
+            return IntStream.range(0, labels.size())
+                    .filter(i -> !hasWords(labels.get(i), names.get(i)) && !hasWords(names.get(i), labels.get(i)))
+                    .mapToObj(labels::get)
+                    .findFirst();
+        }
+        // between blanks, a header with New York cannot be split into names
+        String header = String.join(" ", layout.header());
+        return labels.stream().anyMatch(label -> hasWords(header, label)) && !hasWords(header, String.join(" ", labels))
+                ? Optional.of(labels.get(0))
+                : Optional.empty();
+    }
+
+    private static boolean isNumbered(List<String> places) {
+        return places.isEmpty()
+                || (places.stream().allMatch(name -> name.matches("p?[0-9]+"))
+                        && MatrixLayout.isCount(places.stream()
+                                .map(name -> name.replace("p", ""))
+                                .toList()));
+    }
+
+    /** True of {@code EU (Ireland) eu-west-1} and {@code eu-west-1}. */
+    private static boolean hasWords(String text, String part) {
+        return (" " + LabelMatcher.key(text) + " ").contains(" " + LabelMatcher.key(part) + " ");
     }
 
     /** A row without one of its cells would shift the others, so it may end early only in a triangle or in empty cells. */

@@ -28,9 +28,10 @@ final class DelaySamples {
         return count;
     }
 
-    /** What the summary of a trace says if its column of times is unused. */
-    static String remarkOnTimes(String column) {
-        return "; each message takes the next row, so add the option 'time " + column + "' to replay by the clock";
+    /** The doubt about a trace that has this column, and is not told whether it is a clock. */
+    static String doubtAboutTimes(String column) {
+        return "column " + column + " may have the times of its rows; add the option 'time " + column
+                + "' or 'every 1s' to replay by the clock, or 'time none' to give each message the next row";
     }
 
     /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does, or replays a trace on each link. */

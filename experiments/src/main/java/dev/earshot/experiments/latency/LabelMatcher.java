@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The names of columns and places, compared without regard to case, accents and punctuation. */
+/** The names of columns and places, compared without regard to case, accents, punctuation and the colours of a terminal. */
 final class LabelMatcher {
     private static final int SHOWN = 12;
     private static final Pattern CAMEL_CASE = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
-    private static final Pattern MARKS = Pattern.compile("\\p{M}");
+    private static final Pattern MARKS = Pattern.compile("\\p{M}|\\e\\[[0-9;]*m");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     private LabelMatcher() {}

@@ -45,27 +45,13 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                                 sigma);
             }
         }
-        return options.reading(
-                Links.matrix(delays), summary(chosen.subList(0, n), scale) + remarks(samples) + matrix.warning());
+        return options.reading(Links.matrix(delays), summary(chosen.subList(0, n), scale) + remark(samples));
     }
 
-    private String remarks(Map<List<Integer>, long[]> samples) {
+    private static String remark(Map<List<Integer>, long[]> samples) {
         int most =
                 samples.values().stream().mapToInt(nanos -> nanos.length).max().orElse(0);
-        List<String> zero = samples.entrySet().stream()
-                .filter(link -> LongStream.of(link.getValue()).allMatch(nanos -> nanos == 0))
-                .map(Map.Entry::getKey)
-                .filter(link -> !link.get(0).equals(link.get(1)))
-                .map(link -> name(link.get(0)) + " to " + name(link.get(1)))
-                .toList();
-        long zerosAmongOthers = samples.values().stream()
-                .filter(link -> LongStream.of(link).anyMatch(nanos -> nanos > 0))
-                .mapToLong(
-                        link -> LongStream.of(link).filter(nanos -> nanos == 0).count())
-                .sum();
-        return (most > 1 ? "; each link draws from its samples, up to " + most : "")
-                + DelayConverter.remarkOnZeros(zerosAmongOthers)
-                + (zero.isEmpty() ? "" : "; the delay is zero, perhaps unmeasured, from " + LabelMatcher.list(zero));
+        return most > 1 ? "; each link draws from its samples, up to " + most : "";
     }
 
     private long[] nanos(int from, int to, DelayConverter scale) {
@@ -73,16 +59,22 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
         if (CellNumberParser.isMissing(cell.text()) && matrix.isMirrored()) {
             cell = matrix.cells().between(to, from);
         }
-        if (CellNumberParser.isMissing(cell.text())) {
+        LongStream.Builder nanos = LongStream.builder();
+        for (DelayMatrix.Cell each = cell;
+                each != null && !CellNumberParser.isMissing(each.text());
+                each = each.previous()) {
+            nanos.add(scale.nanos(each.text(), options.file(), each.line()));
+        }
+        // two processes at one place may be no time apart
+        long[] measured = nanos.build()
+                .filter(delay -> from == to || options.isMeasured(delay))
+                .toArray();
+        if (measured.length == 0) {
             throw new IllegalArgumentException(options.file() + (cell.line() > 0 ? ":" + cell.line() : "")
                     + " has no delay from " + name(from) + " to " + name(to)
                     + "; fill it in, or choose other places with the option 'places'");
         }
-        LongStream.Builder nanos = LongStream.builder();
-        for (DelayMatrix.Cell each = cell; each != null; each = each.previous()) {
-            nanos.add(scale.nanos(each.text(), options.file(), each.line()));
-        }
-        return nanos.build().toArray();
+        return measured;
     }
 
     private static Delay delay(long[] samples, double sigma) {
@@ -106,8 +98,7 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                         ? ", at "
                                 + LabelMatcher.list(
                                         used.stream().map(this::name).toList())
-                        : "")
-                + scale.hint();
+                        : "");
     }
 
     private String name(int place) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,6 +55,11 @@ final class MatrixLayout {
     /** The name of each row; none if they have no names. */
     List<String> labels() {
         return labels;
+    }
+
+    /** The cells of the header, with its corner; none if there is no header. */
+    List<String> header() {
+        return header;
     }
 
     /** The name of each column of delays; none if they have no names. */
@@ -323,7 +329,8 @@ final class MatrixLayout {
         if (!IntStream.range(0, size).allMatch(i -> rows.get(i).width() == i + 1 && delay(i, i) > 0)) {
             return;
         }
-        boolean noDiagonal = IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i, i - 1));
+        boolean noDiagonal =
+                options.lacksDiagonal() || IntStream.range(1, size).anyMatch(i -> edge(i) > delay(i, i - 1));
         int second = labels.isEmpty() ? -1 : header.indexOf(labels.get(0));
         if (second > 0 && (isBlanks() ? header.size() == size || noDiagonal : second == margin + 1)) {
             labels.add(0, header.get(second - 1));
@@ -333,6 +340,7 @@ final class MatrixLayout {
                 || !(header.isEmpty()
                         ? noDiagonal || isEmptyRow(rows.get(0).line() - 1, margin + size)
                         : header.size() == margin + size + 1)) {
+            doubtDiagonal(i -> delay(i, i - 1));
             return;
         }
         rows.add(0, new TableRow(rows.get(0).line(), List.of()));
@@ -364,9 +372,11 @@ final class MatrixLayout {
         } else if (!labels.isEmpty()
                 || !(header.isEmpty()
                         ? gap == 1
+                                || options.lacksDiagonal()
                                 || (margin > 0 && noDiagonal)
                                 || (size > 1 && IntStream.range(1, size).allMatch(i -> edge(i) > delay(i - 1, i)))
                         : header.stream().filter(this::isName).count() == size + 1)) {
+            doubtDiagonal(i -> delay(i - 1, i));
             return;
         }
         rows.replaceAll(row -> new TableRow(
@@ -374,6 +384,19 @@ final class MatrixLayout {
                 Stream.concat(Stream.of(""), row.cells().stream().skip(gap)).toList()));
         rows.add(new TableRow(rows.get(size - 1).line(), List.of()));
         width = size + 1;
+    }
+
+    /**
+     * Without names, an edge is surely the diagonal only if it is too short for links: of two links, one is at least half
+     * as long as the link that spans both.
+     */
+    private void doubtDiagonal(IntToDoubleFunction spanning) {
+        if (labels.isEmpty()
+                && header.isEmpty()
+                && IntStream.range(1, rows.size()).anyMatch(i -> 2 * edge(i) >= spanning.applyAsDouble(i))) {
+            options.doubt("the longest edge of its triangle may be the diagonal; add the option 'size " + rows.size()
+                    + "' if it is, or 'diagonal none' if it has links");
+        }
     }
 
     /** The larger of two neighbours on the edge of a triangle. On a diagonal, it is less than the delay beside them. */

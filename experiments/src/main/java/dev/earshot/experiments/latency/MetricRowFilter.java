@@ -50,6 +50,12 @@ final class MetricRowFilter {
                 .forEach(column -> labels.put(column, new LinkedHashSet<>()));
     }
 
+    /** Whether a header says that its column has places or units, which differ among the rows of one metric. */
+    static boolean namesPlacesOrUnits(String header) {
+        String words = LabelMatcher.words(header);
+        return PLACE.matcher(words).matches() || words.matches("units?");
+    }
+
     /** Notes the labels of the row, and tells whether the option {@code metric} admits it. */
     boolean admits(TableRow row) {
         labels.forEach((column, seen) -> {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -86,6 +87,7 @@ final class PairListReader {
                                 || columns.cells(column).stream()
                                         .anyMatch(DelayListReader.STATISTIC.asMatchPredicate()));
         MetricRowFilter metrics = new MetricRowFilter(columns, delays, options);
+        RowLabels labels = new RowLabels(columns, options, Set.copyOf(List.of(from, to, delays)));
         long first = columns.body().get(0).line();
         columns.table().forEachWhile(row -> {
             if (row.line() >= first
@@ -93,10 +95,16 @@ final class PairListReader {
                     && !row.cells().equals(columns.names())
                     && metrics.admits(row)) {
                 add(row, new Pair(place(row.cell(from)), place(row.cell(to))), metrics.delay(row), columns);
+                if (!CellNumberParser.isMissing(row.cell(delays))) {
+                    labels.add(row);
+                }
             }
             return true;
         });
         metrics.requireOne();
+        if (cells.values().stream().anyMatch(cell -> cell.previous() != null)) {
+            doubtSamples(columns, options, delays, from, to);
+        }
         boolean oneDirection = cells.keySet().stream()
                 .noneMatch(pair -> pair.from() != pair.to() && cells.containsKey(new Pair(pair.to(), pair.from())));
         List<String> ordered = inOrder();
@@ -106,22 +114,21 @@ final class PairListReader {
                 true,
                 (p, q) -> cells.getOrDefault(new Pair(index[p], index[q]), new DelayMatrix.Cell("", 0)),
                 columns.numbers(delays),
-                LabelMatcher.words(columns.name(delays)),
+                DelayListReader.heading(columns, delays, options),
                 DelayUnit.inColumnName(columns.name(delays)).or(() -> DelayUnit.inTitle(columns.title())),
-                oneDirection,
-                warning(columns, delays, from, to));
+                oneDirection);
     }
 
-    private String warning(ColumnLayout columns, int delays, int from, int to) {
+    /** The rows of one link may be a histogram. */
+    private void doubtSamples(ColumnLayout columns, DelayFileOptions options, int delays, int from, int to) {
         SortOrder order = new SortOrder();
         DoubleStream.of(columns.values(delays)).forEach(order::add);
-        return cells.values().stream().anyMatch(cell -> cell.previous() != null)
-                ? HistogramWarnings.ofSamples(
-                        columns,
-                        delays,
-                        order,
-                        IntStream.range(0, columns.width()).filter(other -> other != from && other != to))
-                : "";
+        HistogramDoubts.ofSamples(
+                columns,
+                options,
+                delays,
+                order,
+                IntStream.range(0, columns.width()).filter(other -> other != from && other != to));
     }
 
     /** Places that are numbered, as 0, 1, … or p0, p1, …, are in the order of their numbers. */

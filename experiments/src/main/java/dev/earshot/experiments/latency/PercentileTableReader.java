@@ -196,11 +196,13 @@ final class PercentileTableReader {
                     + " write all of them as fractions from 0 to 1");
         }
         boolean percent = labels || points.stream().anyMatch(point -> point.rank() > 1);
-        DelayFile.Reading reading = reading(points, percent, DelayListReader.scale(columns, delays, options), options);
-        double last = points.stream().mapToDouble(Point::rank).max().orElseThrow();
-        return percent && !labels && !options.saysWhetherCumulative()
-                ? reading.with(HistogramWarnings.ofPercentages(columns.name(ranks), last))
-                : reading;
+        if (percent && !labels) {
+            HistogramDoubts.ofPercentages(
+                    options,
+                    columns.name(ranks),
+                    points.stream().mapToDouble(Point::rank).max().orElseThrow());
+        }
+        return reading(points, percent, DelayListReader.scale(columns, delays, options), options);
     }
 
     /** One row under a header such as {@code min,p50,p99,max}. */
@@ -225,7 +227,7 @@ final class PercentileTableReader {
                 options,
                 CellNumberParser.of(options.decimalMark(), columns.table().separator(), row.cells()),
                 DelayUnit.inColumnName(columns.name(ranked.get(0))).or(() -> DelayUnit.inTitle(columns.title())),
-                LabelMatcher.words(columns.name(ranked.get(0))),
+                DelayListReader.heading(columns, ranked.get(0), options),
                 Direction.ONE_WAY);
         return Optional.of(reading(points, true, scale, options));
     }
@@ -285,6 +287,6 @@ final class PercentileTableReader {
         }
         return options.reading(
                 weighted.links(),
-                LabelMatcher.count(weighted.count(), "percentile") + ", weighted, " + scale.summary() + scale.hint());
+                LabelMatcher.count(weighted.count(), "percentile") + ", weighted, " + scale.summary());
     }
 }

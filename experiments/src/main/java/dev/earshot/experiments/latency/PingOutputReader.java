@@ -254,6 +254,11 @@ final class PingOutputReader {
 
     private void addDelay(String delay, String text) {
         long nanos = scale.nanos(delay, options.file(), line);
+        // a reply in no time is no doubt, since ping reports its losses otherwise
+        if (nanos == 0 && options.zerosAreLost()) {
+            addTime("-", text);
+            return;
+        }
         samples.add(nanos);
         hasTimestamps |= PingClock.hasTimestamp(text);
         clock.ifPresent(it -> it.add(text, nanos, line));
@@ -301,9 +306,9 @@ final class PingOutputReader {
                         ? ""
                         : "; " + LabelMatcher.count(leftOut, "other line") + " left out, from line " + firstUnread
                                 + " on");
-        return clock.map(it -> it.reading(summary))
-                .orElseGet(() -> options.reading(
-                        samples.links(options),
-                        summary + (options.isTrace() && hasTimestamps ? DelaySamples.remarkOnTimes("1") : "")));
+        if (options.leavesClockOpen() && hasTimestamps) {
+            options.doubt(DelaySamples.doubtAboutTimes("1"));
+        }
+        return clock.map(it -> it.reading(summary)).orElseGet(() -> options.reading(samples.links(options), summary));
     }
 }

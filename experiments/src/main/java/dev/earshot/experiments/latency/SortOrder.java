@@ -8,11 +8,17 @@ final class SortOrder {
     private double last = Double.NaN;
     private boolean rises;
     private boolean falls;
+    private long count;
 
     void add(double value) {
         rises |= value > last;
         falls |= value < last;
         last = value;
+        count++;
+    }
+
+    long count() {
+        return count;
     }
 
     /** In either direction; false if all are equal. */

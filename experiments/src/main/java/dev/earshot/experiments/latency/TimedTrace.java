@@ -30,7 +30,6 @@ final class TimedTrace {
     private long[] times = new long[16];
     private long[] delays = new long[16];
     private int count;
-    private long firstUnsorted;
 
     TimedTrace(DelayFileOptions options) {
         this.options = options;
@@ -50,9 +49,7 @@ final class TimedTrace {
         }
         times[count] = Math.round(time);
         delays[count] = delay;
-        if (firstUnsorted == 0 && count > 0 && times[count] < times[count - 1]) {
-            firstUnsorted = line;
-        }
+
         count++;
     }
 
@@ -65,11 +62,14 @@ final class TimedTrace {
         long[] starts = distinctTimes();
         long[] inForce = new long[starts.length];
         Arrays.fill(inForce, LOST);
-        long replaced = 0;
+
         for (int row = 0; row < count; row++) {
             if (delays[row] != LOST) {
                 int step = Arrays.binarySearch(starts, times[row]);
-                replaced += inForce[step] == LOST ? 0 : 1;
+                if (inForce[step] != LOST && inForce[step] != delays[row]) {
+                    options.doubt(
+                            "different delays have the same time; keep one row for each time, or give their interval in place of the option 'time', as in 'every 100ms'");
+                }
                 inForce[step] = delays[row];
             }
         }
@@ -77,15 +77,7 @@ final class TimedTrace {
         long period = starts[starts.length - 1] - starts[0] + options.interval().orElseGet(() -> lastInterval(starts));
         return options.reading(
                 links(starts, inForce, period, options.startsAtRandom()),
-                summary + "; replayed by the clock, and again after " + seconds(period) + " s"
-                        + (replaced == 0
-                                ? ""
-                                : "; warning: a later row with the same time replaces "
-                                        + LabelMatcher.count(replaced, "delay"))
-                        + (firstUnsorted == 0
-                                ? ""
-                                : "; warning: the time goes back in line " + firstUnsorted
-                                        + ", so the rows were sorted"));
+                summary + "; replayed by the clock, and again after " + seconds(period) + " s");
     }
 
     private long[] distinctTimes() {

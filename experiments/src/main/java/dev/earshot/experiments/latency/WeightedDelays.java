@@ -14,6 +14,7 @@ final class WeightedDelays {
     /** Rounded rates, and a scrape during which counters move, let cumulative counts fall by up to this share. */
     private static final double DIP = 0.02;
 
+    private final DelayFileOptions options;
     private final String file;
     private long[] nanos = new long[16];
     private double[] cumulative = new double[16];
@@ -21,6 +22,7 @@ final class WeightedDelays {
     private int count;
 
     WeightedDelays(DelayFileOptions options) {
+        this.options = options;
         this.file = options.file();
         if (options.isTrace()) {
             throw new IllegalArgumentException(
@@ -37,7 +39,7 @@ final class WeightedDelays {
             nanos = Arrays.copyOf(nanos, 2 * count);
             cumulative = Arrays.copyOf(cumulative, 2 * count);
         }
-        total += weight;
+        total += weight > 0 && options.isMeasured(delay) ? weight : 0;
         nanos[count] = delay;
         cumulative[count++] = total;
     }

@@ -77,7 +77,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
                     new ClassPathLoader("--classpath", places.toArray(URL[]::new), Child.class.getClassLoader());
             classes.setDefaultAssertionStatus(true);
             List<Path> directories = order.directories().stream().map(Path::of).toList();
-            Setting setting = order.setting().read(new Models(classes, directories, DelayFileRules.NEW_STUDY));
+            Setting setting = order.setting().read(new Models(classes, directories, DelayFileRules.STORED_STUDY));
             new Child<>(setting.protocol(), Integer.parseInt(args[1]), order.seed(), new FileOutputStream(args[2]))
                     .run(setting.parameters(), GroupConfig.read(folder.resolve("group.conf")));
         } catch (Throwable thrown) {

@@ -2,6 +2,7 @@ package dev.earshot.experiments.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,24 +54,24 @@ class CumulativeHistogramTest {
             upper_bound,n¶2,700¶4,990¶8,1000¶16,1000              :: ms, weights n
             bucket_ms,Value¶2,35.0¶4,49.5¶8,50.0                  :: ms
             bucket,latency_count¶2,700¶4,990¶8,1000               :: ms
-            upper_bound,rtt_bucket¶2,700¶4,990¶8,1000¶+Inf,1000   :: ms
-            le,sum(rate(rtt_bucket[5m])) by (le)¶2,7¶4,9.9¶8,10   :: ms
-            rtt,percent¶2,70¶4,99¶8,100                           :: ms, weights percent
+            upper_bound,rtt_bucket¶2,700¶4,990¶8,1000¶+Inf,1000   :: ms, one way
+            le,sum(rate(rtt_bucket[5m])) by (le)¶2,7¶4,9.9¶8,10   :: ms, one way
+            rtt,percent¶2,70¶4,99¶8,100                           :: ms, weights percent, one way
             upper,hits¶1,0¶2,700¶4,990¶8,1000¶16,1000             :: ms, weights hits
             2 700¶4 990¶8 1000¶64 1000                            :: ms, column 1, weights 2
             bucket,n¶500us,0¶2ms,700¶4ms,990¶8ms,1000¶1s,1000     :: column bucket, weights n
             bucket,count¶<=2,700¶<=4,990¶<=8,1000¶inf,1000        :: ms
-            rtt,cdf¶2,0.7¶4,0.99¶8,1                              :: ms, weights cdf
-            rtt,cdf¶2,0.7¶4,0.99¶8,1¶+Inf,1                       :: ms
-            rtt,probability¶2,0.7¶4,0.99¶8,1                      :: ms
-            rtt,cumulative count¶2,700¶4,990¶8,1000               :: ms
-            rtt,cumulative¶2,35¶4,49.5¶8,50                       :: ms
-            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000     :: ms, weights cum_count
-            Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count
+            rtt,cdf¶2,0.7¶4,0.99¶8,1                              :: ms, weights cdf, one way
+            rtt,cdf¶2,0.7¶4,0.99¶8,1¶+Inf,1                       :: ms, one way
+            rtt,probability¶2,0.7¶4,0.99¶8,1                      :: ms, one way
+            rtt,cumulative count¶2,700¶4,990¶8,1000               :: ms, one way
+            rtt,cumulative¶2,35¶4,49.5¶8,50                       :: ms, one way
+            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000     :: ms, weights cum_count, one way
+            Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count, one way
             d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100¶d_bucket{le="+Inf"} 100 :: ms, column 2
             """)
     void cumulative_counts_are_never_misread_silently_and_are_read_with_the_option(String text, String options) {
-        // the advice to take a column for weights leads to the warning of sorted weights
+        // the advice to take a column for weights leads to the doubt about sorted weights
         String advised =
                 doubt(text, options).replaceFirst(".* may be a histogram; add the option '(weights \\w+)'.*|.*", "$1");
 
@@ -79,13 +80,9 @@ class CumulativeHistogramTest {
         assertDistribution(SavedDelayFile.list(folder, text, options + ", cumulative"));
     }
 
-    /** The error, or else the warning. */
     private String doubt(String text, String options) {
-        try {
-            return SavedDelayFile.list(folder, text, options).summary().replaceFirst(".*?(; warning: |$)", "");
-        } catch (IllegalArgumentException e) {
-            return e.getMessage();
-        }
+        return catchIllegalArgumentException(() -> SavedDelayFile.list(folder, text, options))
+                .getMessage();
     }
 
     @ParameterizedTest
@@ -100,9 +97,9 @@ class CumulativeHistogramTest {
     })
     void named_bounds_and_counts_may_come_in_either_order(String bounds, String counts) {
         assertDistribution(
-                SavedDelayFile.list(folder, bounds + ";" + counts + "¶2;700¶4;990¶8;1000", "ms, cumulative"));
+                SavedDelayFile.list(folder, bounds + ";" + counts + "¶2;700¶4;990¶8;1000", "ms, one way, cumulative"));
         assertDistribution(
-                SavedDelayFile.list(folder, counts + ";" + bounds + "¶700;2¶990;4¶1000;8", "ms, cumulative"));
+                SavedDelayFile.list(folder, counts + ";" + bounds + "¶700;2¶990;4¶1000;8", "ms, one way, cumulative"));
     }
 
     @ParameterizedTest
@@ -120,7 +117,7 @@ class CumulativeHistogramTest {
     void the_bounds_are_asked_for_if_no_name_tells(String text, String bounds) {
         assertThatThrownBy(() -> SavedDelayFile.list(folder, text, "ms, cumulative"))
                 .hasMessageContaining("name its bounds with the option 'column NAME'");
-        assertDistribution(SavedDelayFile.list(folder, text, "ms, cumulative, column " + bounds));
+        assertDistribution(SavedDelayFile.list(folder, text, "ms, one way, cumulative, column " + bounds));
     }
 
     @Test
@@ -134,13 +131,12 @@ class CumulativeHistogramTest {
 
     @Test
     void the_series_of_one_metric_in_a_scrape_are_summed() {
-        DelayFile.Reading reading = SavedDelayFile.list(folder, SCRAPE, "cumulative, metric rpc_seconds");
+        DelayFile.Reading reading = SavedDelayFile.list(folder, SCRAPE, "cumulative, metric rpc_seconds, overflow 8ms");
 
         assertDistribution(reading);
         assertThat(reading.summary())
                 .isEqualTo(
-                        "3 cumulative buckets, summed over 2 series, one way, 2 to 8 ms; delays are rounded up to their bounds;"
-                                + " 0.500 % of the delays exceed the highest bound, and are shortened to it");
+                        "3 cumulative buckets, summed over 2 series, one way, 2 to 8 ms; delays are rounded up to their bounds");
         assertThatThrownBy(() -> SavedDelayFile.list(folder, SCRAPE, "cumulative"))
                 .hasMessage(
                         "d has cumulative histograms of rpc_seconds, body_bytes; choose one with the option 'metric NAME'");
@@ -149,12 +145,12 @@ class CumulativeHistogramTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             le,count¶2,700¶4,290¶8,10                          :: ms, column le, weights count
-            rtt,cdf¶2,0.7¶4,0.99¶8,1¶64,1                      :: ms
+            rtt,cdf¶2,0.7¶4,0.99¶8,1¶64,1                      :: ms, one way
             le,fraction¶2,0.7¶4,0.99¶8,1                       :: ms
-            rtt,cumulative¶2,70¶4,99¶8,99.9                    :: ms
-            rtt,cumulative count¶2,70¶4,99¶8,100               :: ms
-            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000  :: ms, weights count
-            rtt,percentile,cum_count¶2,70,700¶4,99,990¶8,100,1000 :: ms, column rtt
+            rtt,cumulative¶2,70¶4,99¶8,99.9 :: ms, one way, not cumulative
+            rtt,cumulative count¶2,70¶4,99¶8,100               :: ms, one way
+            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000  :: ms, weights count, one way
+            rtt,percentile,cum_count¶2,70,700¶4,99,990¶8,100,1000 :: ms, column rtt, one way
             """)
     void plain_histograms_and_percentiles_need_no_option(String text, String options) {
         assertDistribution(SavedDelayFile.list(folder, text, options));
@@ -163,24 +159,23 @@ class CumulativeHistogramTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", textBlock = """
             wifi,lte¶1,4¶2,5¶3,7                 :: ms, column lte
-            seq,rtt,le¶1,4,5¶2,7,10¶3,5,5        :: ms, column rtt
-            rtt,p¶1,0.1¶4,0.2¶5,0.35¶7,0.35      :: ms, weights p
+            seq,rtt,le¶1,4,5¶2,7,10¶3,5,5        :: ms, column rtt, one way
+            rtt,p¶1,0.1¶4,0.2¶5,0.35¶7,0.35      :: ms, weights p, one way
             bucket,n¶1,5¶4,5¶5,5¶7,5             :: ms, weights n
-            rtt,n¶4,500¶5,500¶7,500              :: ms, weights n
+            rtt,n¶4,500¶5,500¶7,500              :: ms, weights n, one way
             delay_ms,count¶4,200¶5,400¶7,400     :: ms, weights count
             le,count¶4,200¶5,400¶7,400           :: ms, weights count
-            bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms
+            bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms, one way
             bucket,latency_total¶1,4¶2,5¶3,7     :: ms
             """)
-    void files_that_only_resemble_one_are_read_as_the_options_say(String text, String options) {
-        DelayFile.Reading reading = SavedDelayFile.list(folder, text, options);
+    void files_that_only_resemble_one_are_read_once_an_option_says_so(String text, String options) {
         DelayFile.Reading confirmed = SavedDelayFile.list(
                 folder, text, options + (options.contains("weights") ? ", not cumulative" : ", weights none"));
 
-        assertThat(SavedDelayFile.shares(reading))
+        assertThat(doubt(text, options)).contains("d can mean two things: ");
+        assertThat(SavedDelayFile.shares(confirmed))
                 .containsKeys(4.0, 5.0, 7.0)
-                .isEqualTo(SavedDelayFile.shares(confirmed));
-        assertThat(reading.summary()).startsWith(confirmed.summary() + "; warning: ");
+                .isEqualTo(SavedDelayFile.shares(stored(options)));
     }
 
     @ParameterizedTest
@@ -192,7 +187,8 @@ class CumulativeHistogramTest {
                 "idle_bucket{le=\"1"
             })
     void other_metrics_of_a_scrape_do_not_matter(String line) {
-        assertDistribution(SavedDelayFile.list(folder, line + "¶" + SCRAPE + line, "cumulative, metric rpc_seconds"));
+        assertDistribution(SavedDelayFile.list(
+                folder, line + "¶" + SCRAPE + line, "cumulative, metric rpc_seconds, overflow 8ms"));
     }
 
     @ParameterizedTest
@@ -216,8 +212,8 @@ class CumulativeHistogramTest {
 
     @Test
     void the_last_word_of_a_metric_is_its_unit() {
-        assertDistribution(
-                SavedDelayFile.list(folder, SCRAPE.replace("rpc_", "ms_rpc_"), "cumulative, metric ms_rpc_seconds"));
+        assertDistribution(SavedDelayFile.list(
+                folder, SCRAPE.replace("rpc_", "ms_rpc_"), "cumulative, metric ms_rpc_seconds, overflow 8ms"));
     }
 
     @Test
@@ -232,21 +228,16 @@ class CumulativeHistogramTest {
     @CsvSource(
             delimiterString = " :: ",
             value = {"le :: ms, weights n", "le :: ms, column le", "bucket :: ms, weights n"})
-    void counts_get_a_warning_even_if_the_first_bucket_has_nearly_all(String bound, String options) {
-        assertThat(SavedDelayFile.list(folder, bound + ",n¶2,990¶4,1000¶4096,1000", options)
-                        .summary())
-                .contains("; warning: ", "'cumulative'");
+    void counts_are_doubted_even_if_the_first_bucket_has_nearly_all(String bound, String options) {
+        assertThat(doubt(bound + ",n¶2,990¶4,1000¶4096,1000", options)).contains("'cumulative'");
     }
 
     @Test
-    void weights_that_merely_rise_are_weights_with_a_remark() {
-        DelayFile.Reading reading =
-                SavedDelayFile.list(folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, column bucket, weights count");
+    void weights_that_merely_rise_are_weights_if_an_option_says_so() {
+        DelayFile.Reading reading = SavedDelayFile.list(
+                folder, "bucket,count¶1,1¶2,2¶3,3¶4,4", "ms, column bucket, weights count, not cumulative");
 
         assertThat(SavedDelayFile.shares(reading).get(4.0)).isBetween(0.37, 0.43);
-        assertThat(reading.summary())
-                .endsWith(
-                        "; warning: the weights are sorted, so add the option 'cumulative' if each includes those of shorter delays, or else 'not cumulative'");
     }
 
     @ParameterizedTest
@@ -260,12 +251,12 @@ class CumulativeHistogramTest {
                 "8,1000¶2,700¶4,990",
                 "1,0¶2,700¶3,990¶4,1000"
             })
-    void weights_that_level_off_may_be_plain_and_are_read_with_a_remark(String rows) {
+    void weights_that_level_off_may_be_plain_or_cumulative(String rows) {
         String options = "ms, column bucket, weights count";
-        DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶" + rows, options);
+        DelayFile.Reading reading = SavedDelayFile.list(folder, "bucket,count¶" + rows, options + ", not cumulative");
 
         assertThat(SavedDelayFile.shares(reading)).isEqualTo(SavedDelayFile.shares(stored(options)));
-        assertThat(reading.summary()).contains("; warning: the weights are sorted");
+        assertThat(doubt("bucket,count¶" + rows, options)).contains("the weights are sorted");
     }
 
     @Test
@@ -276,7 +267,7 @@ class CumulativeHistogramTest {
         assertThat(SavedDelayFile.shares(stored(options)))
                 .isEqualTo(SavedDelayFile.shares(insisted))
                 .containsKey(4096.0);
-        assertThat(stored(options).summary()).contains("add the option 'cumulative'");
+
         assertDistribution(stored(options + ", cumulative"));
     }
 

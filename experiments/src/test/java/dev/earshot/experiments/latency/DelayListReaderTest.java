@@ -25,28 +25,28 @@ class DelayListReaderTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             \uFEFF300¶2                                        :: ms :: 2 300
-            rtt¶3.5¶2.5,x¶¶                                    :: ms :: 2.5 3.5
-            3.5,first¶2.5¶4¶1                                  :: ms :: 1 2.5 3.5 4
+            rtt¶3.5¶2.5,x¶¶                                    :: ms, one way, metric all :: 2.5 3.5
+            3.5,first¶2.5¶4¶1                                  :: ms, metric all :: 1 2.5 3.5 4
             12.5,3¶14.25,7¶13,1                                :: ms :: 12.5 13 14.25
             12;probe 100200¶14;probe 100300                    :: ms :: 12 14
             12.5,probe 100200¶14.5,probe 100300                :: ms :: 12.5 14.5
-            12,1700000001¶17,1700000005                        :: ms :: 12 17
-            12,1700000001.5¶17,1700000005.5                    :: ms :: 12 17
+            12,1700000001¶17,1700000005                        :: ms, weights none :: 12 17
+            12,1700000001.5¶17,1700000005.5                    :: ms, weights none :: 12 17
             7,1¶5,2¶7,3¶5,4¶7,5¶5,6¶7,7¶5,8¶7,9¶5,10           :: ms :: 5 7
             120¶12.125¶99                                      :: ms :: 12.125 99 120
             ms,retries¶10,0¶20,4¶30,1                          :: ms :: 10 20 30
             h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 3
             0,3¶0,6¶0,25                                       :: ms :: 0.25 0.3 0.6
-            12,5¶13¶14,25                                      :: ms :: 12.5 13 14.25
+            12,5¶13¶14,25                                      :: ms, weights none :: 12.5 13 14.25
             Latenz¶12,5¶17,25                                  :: ms :: 12.5 17.25
             "12,5"¶"17,25"                                     :: ms :: 12.5 17.25
             12,5 ms¶17,25 ms                                   :: ms :: 12.5 17.25
             12,5¶17,25                                         :: ms, decimal comma :: 12.5 17.25
-            12,5¶17,25                                         :: ms, separator comma :: 12 17
+            12,5¶17,25                                         :: ms, separator comma, weights none :: 12 17
             1,80¶2,70¶3,90                                     :: ms, column 2 :: 70 80 90
             987.5¶1,234.5                                      :: ms :: 987.5 1234.5
             987¶1,234                                          :: ms, decimal point :: 987 1234
-            n;rtt¶1;1.234,5¶2;80,5¶3;1.200                     :: ms :: 80.5 1200 1234.5
+            n;rtt¶1;1.234,5¶2;80,5¶3;1.200                     :: ms, one way :: 80.5 1200 1234.5
             987¶1.234                                          :: ms, decimal comma :: 987 1234
             12.125¶1.234¶7                                     :: ms :: 1.234 7 12.125
             800us¶1.5 ms¶2 s¶3                                 :: ms :: 0.8 1.5 3 2000
@@ -55,28 +55,28 @@ class DelayListReaderTest {
             8¶3                                                :: 0,5 ms :: 1.5 4
             8¶3                                                :: 500us :: 1.5 4
             8¶3                                                :: ms, round trip :: 1.5 4
-            seq,rtt_ms¶1,70.5¶2,60                             :: ms :: 60 70.5
-            rtt_ms,seq¶70.5,1¶60,2                             :: ms :: 60 70.5
-            rtt_ms,loss¶70,1%¶60,2%                            :: ms :: 60 70
-            seq,rtt¶1,70¶2,60                                  :: ms :: 60 70
+            seq,rtt_ms¶1,70.5¶2,60                             :: ms, one way :: 60 70.5
+            rtt_ms,seq¶70.5,1¶60,2                             :: ms, one way :: 60 70.5
+            rtt_ms,loss¶70,1%¶60,2%                            :: ms, one way :: 60 70
+            seq,rtt¶1,70¶2,60                                  :: ms, one way :: 60 70
             packet,took¶1,70¶2,60                              :: ms :: 60 70
             time_s,latency_us¶0.1,700¶0.3,600                  :: `` :: 0.6 0.7
             timestamp,ttl,time¶1700000000,64,7¶1700000004,64,6 :: ms :: 6 7
             2026-01-01 10:00:00,70.5¶2026-01-01 10:00:01,60    :: ms :: 60 70.5
-            ,rtt¶0,70.5¶1,60                                   :: ms :: 60 70.5
+            ,rtt¶0,70.5¶1,60                                   :: ms, one way :: 60 70.5
             ,0¶0,70¶1,60                                       :: ms :: 60 70
             0,70.5¶1,60.5¶2,65.5                               :: ms :: 60.5 65.5 70.5
-            "rtt"¶"1" 70.5¶"2" 60                              :: ms :: 60 70.5
-            Run 7¶# seq  rtt (us)¶1  700¶2  600¶# 3  9         :: `` :: 0.6 0.7
-            Samples,2¶¶host,rtt¶a,70¶b,60                      :: ms :: 60 70
-            Exported,2026-01-01¶Rows,2¶seq,rtt¶1,70¶2,60       :: ms :: 60 70
+            "rtt"¶"1" 70.5¶"2" 60                              :: ms, one way :: 60 70.5
+            Run 7¶# seq  rtt (us)¶1  700¶2  600¶# 3  9         :: one way :: 0.6 0.7
+            Samples,2¶¶host,rtt¶a,70¶b,60                      :: ms, one way :: 60 70
+            Exported,2026-01-01¶Rows,2¶seq,rtt¶1,70¶2,60       :: ms, one way :: 60 70
             seq→delay¶→us¶1→700¶2→600                          :: `` :: 0.6 0.7
-            | host | rtt |¶|---|---|¶| a | 70 |¶| b | 60 |     :: ms :: 60 70
-            seq,rtt¶1,70¶2,¶3,NaN¶seq,rtt¶1,60                 :: ms :: 60 70
-            seq,fra,lon¶1,70,7¶2,60,6                          :: ms, column LON :: 6 7
-            rtt_us¶70¶60                                       :: unit ms :: 60 70
+            | host | rtt |¶|---|---|¶| a | 70 |¶| b | 60 |     :: ms, one way :: 60 70
+            seq,rtt¶1,70¶2,¶3,NaN¶seq,rtt¶1,60                 :: ms, one way :: 60 70
+            seq,fra,lon¶1,70,7¶2,60,6                          :: ms, column LON, weights none :: 6 7
+            rtt_us¶70¶60                                       :: unit ms, one way :: 60 70
             0¶70.5¶60.5                                        :: ms, skip 1 :: 60.5 70.5
-            0¶70.5¶60.5                                        :: ms, skip 0 :: 0 60.5 70.5
+            0¶70.5¶60.5                                        :: ms, skip 0, zeros kept :: 0 60.5 70.5
             """)
     void a_list_is_read_as_it_was_meant(String text, String options, String millis) {
         assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, options))
@@ -166,12 +166,12 @@ class DelayListReaderTest {
                 "min,p50,p90,max¶1,2,3,70"
             })
     void percentiles_are_weighted(String text) {
-        assertWeighted(SavedDelayFile.list(folder, text, "ms"));
+        assertWeighted(SavedDelayFile.list(folder, text, text.contains("rtt") ? "ms, one way" : "ms"));
     }
 
     @Test
     void a_histogram_is_weighted_by_the_column_that_is_named() {
-        assertWeighted(SavedDelayFile.list(folder, "rtt,count¶1,0¶2,50¶3,40¶70,10", "ms, weights count"));
+        assertWeighted(SavedDelayFile.list(folder, "rtt,count¶1,0¶2,50¶3,40¶70,10", "ms, one way, weights count"));
     }
 
     private static void assertWeighted(DelayFile.Reading reading) {
@@ -183,17 +183,16 @@ class DelayListReaderTest {
 
     @Test
     void the_summary_says_what_was_read_and_what_was_left_out() {
-        assertThat(SavedDelayFile.list(folder, "seq,rtt_ms¶1,0.4¶2,¶3,161¶4,7", "")
+        assertThat(SavedDelayFile.list(folder, "seq,rtt_ms¶1,0.4¶2,¶3,161¶4,7", "one way")
                         .summary())
-                .isEqualTo("3 delays in column rtt_ms, one way, 0.4 to 161 ms; 1 row without a value left out; if these"
-                        + " are round trips, add the option 'round trip'");
+                .isEqualTo("3 delays in column rtt_ms, one way, 0.4 to 161 ms; 1 row without a value left out");
         assertThat(SavedDelayFile.list(folder, "3", "ms, round trip").summary())
                 .isEqualTo("1 delay, round trips halved to one way, 1.5 ms");
     }
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            seq,rtt_us¶1,7¶2,6             :: ``             :: us, one way, column rtt_us
+            seq,rtt_us¶1,7¶2,6             :: one way        :: us, one way, column rtt_us
             host;Latenz, ms¶a;7¶b;6        :: round trip     :: ms, round trip, column 2, separator semicolon
             count,le¶7,2¶9,4               :: cumulative, s  :: s, one way, column le, weights count, cumulative
             7¶6                            :: skip=1, unit s :: one way, unit s, skip 1

@@ -44,7 +44,7 @@ class DelayMatrixReaderTest {
             ,7,2¶7,,4¶2,4,                                  :: ms :: 7 2 7 4 2 4
             ,c,a,b¶a,2,0,7¶b,4,3,0¶c,0,5,6                  :: ms :: 7 2 3 4 5 6
             c,b,a,¶2,7,0,a¶4,0,3,b¶0,6,5,c                  :: ms :: 7 2 3 4 5 6
-            ,A,B,C¶fra,0,7,2¶lon,3,0,4¶nyc,5,6,0            :: ms :: 7 2 3 4 5 6
+            ,A,B,C¶fra,0,7,2¶lon,3,0,4¶nyc,5,6,0            :: ms, size 3 :: 7 2 3 4 5 6
             id,14,7,31¶14,0,7,2¶7,3,0,4¶31,5,6,0            :: ms :: 7 2 3 4 5 6
             ,site,a,b,c¶0,a,0,7,2¶1,b,3,0,4¶2,c,5,6,0       :: ms :: 7 2 3 4 5 6
             ,a,b,c,note¶a,0,7,2,old¶b,3,0,4,¶c,5,6,0,new    :: ms :: 7 2 3 4 5 6
@@ -110,10 +110,8 @@ class DelayMatrixReaderTest {
 
     @Test
     void the_summary_says_how_much_of_the_matrix_is_used() {
-        assertThat(SavedDelayFile.matrix(folder, REGIONS, "ms", 2).summary())
-                .isEqualTo(
-                        "2 × 2 of 3 × 3, one way, 8 to 10 ms, at East US, East US 2; if these are round trips, add the"
-                                + " option 'round trip'");
+        assertThat(SavedDelayFile.matrix(folder, REGIONS, "ms, one way", 2).summary())
+                .isEqualTo("2 × 2 of 3 × 3, one way, 8 to 10 ms, at East US, East US 2");
         assertThat(SavedDelayFile.matrix(folder, "0,0.4¶161,0", "ms", 2).summary())
                 .isEqualTo("2 × 2, one way, 0.4 to 161 ms");
     }

@@ -85,16 +85,16 @@ class GuessesTest {
             192.0.2.1,7¶192.0.2.2,9                           :: ms :: 7 9
             [10:00:01.250] 7¶[10:00:02.250] 9                 :: ms :: 7 9
             2026-01-01T10:00:00.5Z,7¶2026-01-01T10:00:01.5Z,9 :: ms :: 7 9
-            eu-west-1,7¶us-east-2,9¶ap-south-1,8              :: ms :: 7 8 9
+            eu-west-1,7¶us-east-2,9¶ap-south-1,8              :: ms, metric all :: 7 8 9
             p1,7¶p2,9¶p3,8                                    :: ms :: 7 8 9
             seq=1 7¶seq=2 9¶seq=3 8                           :: ms :: 7 8 9
-            rtt_avg 7¶rtt_avg 9                               :: ms :: 7 9
+            rtt_avg 7¶rtt_avg 9                               :: ms, one way :: 7 9
             7,64,0¶9,64,1¶8,64,0                              :: ms :: 7 8 9
-            10¶20¶30¶60                                       :: ms :: 10 20 30 60
-            0¶5¶10                                            :: ms :: 0 5 10
-            Second run, every 5 s¶rtt¶7¶9                     :: ms :: 7 9
-            Probes in second rack¶rtt¶7¶9                     :: ms :: 7 9
-            `# rtt¶1 7¶2 9¶3 8`                               :: ms :: 7 8 9
+            10¶20¶30¶60                                       :: ms, weights none :: 10 20 30 60
+            0¶5¶10                                            :: ms, weights none, zeros kept :: 0 5 10
+            Second run, every 5 s¶rtt¶7¶9                     :: ms, one way :: 7 9
+            Probes in second rack¶rtt¶7¶9                     :: ms, one way :: 7 9
+            `# rtt¶1 7¶2 9¶3 8`                               :: ms, one way :: 7 8 9
             request latency_ms¶1 2¶2 3¶3 250¶4 2              :: ms :: 2 3 250
             seq,value¶1,7¶2,9¶3,8                             :: ms :: 7 8 9
             `# Histogram¶00 0¶01 412¶02 912¶03 0`             :: ms, column 1, weights 2 :: 1 2
@@ -151,8 +151,8 @@ class GuessesTest {
             bucket_ms,value¶16,100¶2,70¶4,99               :: ms :: the header names buckets beside the unused column value
             rtt,ccdf¶2,0.3¶4,0.01¶8,0                      :: ms, weights ccdf :: a complementary CDF has no weights
             """)
-    void a_table_that_may_be_a_histogram_gets_a_warning(String text, String options, String warning) {
-        assertThat(SavedDelayFile.list(folder, text, options).summary()).contains("; warning: ", warning);
+    void a_table_that_may_be_a_histogram_is_refused(String text, String options, String doubt) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, options)).hasMessageContaining(doubt);
     }
 
     @ParameterizedTest
@@ -165,31 +165,9 @@ class GuessesTest {
             rtt,n¶1,5¶2,70¶3,20¶4,21                :: ms, weights n
             rtt,count¶1,500¶9,20                    :: ms, weights none
             """)
-    void other_tables_get_none(String text, String options) {
-        assertThat(SavedDelayFile.list(folder, text, options).summary()).doesNotContain("warning");
-    }
-
-    @Test
-    void sorted_samples_of_a_link_get_a_warning_too() {
-        assertThat(SavedDelayFile.matrix(folder, "from,to,ms,share¶a,b,2,0.7¶a,b,4,0.2¶a,b,9,0.1", "", 2)
-                        .summary())
-                .endsWith("; warning: all rows count alike, but the delays are sorted beside the unused column share");
-    }
-
-    @Test
-    void zeros_among_samples_are_counted() {
-        assertThat(SavedDelayFile.list(folder, "rtt_ms,loss¶10.2,false¶0,true¶11.0,false¶0,true", "one way")
-                        .summary())
-                .endsWith("0 to 11 ms; 2 delays of zero, perhaps of lost probes, which 'loss' can model");
-        assertThat(SavedDelayFile.matrix(folder, "from,to,ms¶a,b,7¶b,a,2¶a,b,0", "", 2)
-                        .summary())
-                .contains("; 1 delay of zero");
-    }
-
-    @Test
-    void a_link_without_delay_is_named() {
-        assertThat(SavedDelayFile.matrix(folder, "0,7,0¶7,0,4¶2,4,0", "ms", 3).summary())
-                .endsWith("zero, perhaps unmeasured, from p0 to p2");
+    void other_tables_are_read(String text, String options) {
+        assertThat(SavedDelayFile.list(folder, text, options + ", one way").summary())
+                .contains(" delays in column rtt");
     }
 
     @Test

@@ -78,7 +78,7 @@ class NothingMisreadTest {
     void a_diagonal_is_not_taken_for_links() {
         assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, ",1,7,8¶,,1,9¶,,,1", "ms", 3), 3))
                 .isEqualTo(SavedDelayFile.numbers("7 8 7 9 8 9"));
-        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, "2,1,8¶,2,9¶,,2", "ms", 3), 3))
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, "2,1,8¶,2,9¶,,2", "ms, size 3", 3), 3))
                 .isEqualTo(SavedDelayFile.numbers("1 8 1 9 8 9"));
         assertThatThrownBy(() -> SavedDelayFile.matrix(folder, "1¶7,1¶8,9,1", "ms", 3))
                 .hasMessage(
@@ -133,7 +133,7 @@ class NothingMisreadTest {
         String links = "from,to,kind,value¶a,b,rtt,7¶a,b,mbps,900";
         assertThatThrownBy(() -> SavedDelayFile.matrix(folder, links, "ms", 2))
                 .hasMessageContaining("mixes the metrics");
-        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, links, "ms, metric rtt", 2), 2))
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, links, "ms, metric rtt, one way", 2), 2))
                 .containsExactly(7.0, 7.0);
     }
 
@@ -149,17 +149,23 @@ class NothingMisreadTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"host,value¶cpu-1,7¶cpu-2,9", "metric,value¶lag,7¶lag,9"})
+    void hosts_and_one_label_are_no_mixture(String text) {
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, "ms")))
+                .containsOnlyKeys(7.0, 9.0);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
-                "host,value¶cpu-1,7¶cpu-2,9",
                 "name,value¶oslo,7¶rome,9",
                 "op,latency¶rate,7¶size,9",
                 "GET /time,7¶GET /size,9",
-                "metric,value¶rtt,7¶rtt,9",
                 "value,result¶7,ok¶9,error"
             })
-    void other_labels_are_no_metrics(String text) {
-        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, "ms")))
+    void other_labels_need_an_option(String text) {
+        assertThatThrownBy(() -> SavedDelayFile.list(folder, text, "ms")).hasMessageContaining("'metric all'");
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, "ms, metric all")))
                 .containsOnlyKeys(7.0, 9.0);
     }
 
@@ -167,9 +173,9 @@ class NothingMisreadTest {
     void a_column_of_units_applies_to_its_rows() {
         String list = "metric,value,unit¶rtt,7000,us¶size,900,B¶rtt,9,ms";
 
-        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "ms, metric rtt")))
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "ms, metric rtt, one way")))
                 .containsOnlyKeys(7.0, 9.0);
-        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "unit ms, metric rtt")))
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, list, "unit ms, metric rtt, one way")))
                 .containsOnlyKeys(7000.0, 9.0);
         assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, "from,to,delay,unit¶a,b,7000,us", "ms", 2), 2))
                 .containsExactly(7.0, 7.0);

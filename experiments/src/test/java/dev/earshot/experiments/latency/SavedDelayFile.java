@@ -19,7 +19,6 @@ import java.util.TreeMap;
 /** A text saved as the file {@code d} and read back. In the text, {@code ¶} ends a line and {@code →} is a tab. */
 final class SavedDelayFile {
     private static final int DRAWS = 4000;
-    private static final String ROUND_TRIP_HINT = "; if these are round trips, add the option 'round trip'";
 
     private SavedDelayFile() {}
 
@@ -50,7 +49,7 @@ final class SavedDelayFile {
             throw new AssertionError(text + " is refused with " + reading.options(), e);
         }
         assertThat(again.options()).as(text).isEqualTo(reading.options());
-        assertThat(again.summary()).as(text).isEqualTo(reading.summary().replace(ROUND_TRIP_HINT, ""));
+        assertThat(again.summary()).as(text).isEqualTo(reading.summary());
         assertThat(draws(again, n)).as("%s with %s", text, reading.options()).isEqualTo(draws(reading, n));
         return reading;
     }

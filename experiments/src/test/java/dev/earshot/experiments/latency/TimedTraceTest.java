@@ -63,7 +63,7 @@ class TimedTraceTest {
             at :: [23:59:59.900] :: [00:00:00.100] :: [00:00:00.200]
             """)
     void times_are_read_as_people_save_them(String name, String first, String second, String third) {
-        assertSteps(read(name + ";rtt_ms¶" + first + ";7¶" + second + ";3¶" + third + ";9", "time " + name));
+        assertSteps(read(name + ";delay_ms¶" + first + ";7¶" + second + ";3¶" + third + ";9", "time " + name));
         assertSteps(read("delay→" + name + "¶7→" + first + "¶3→" + second + "¶9→" + third, "ms, time 2"));
     }
 
@@ -71,18 +71,20 @@ class TimedTraceTest {
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             7¶7¶3¶9                                  :: ms, every 100ms              :: again after 0.4 s
             14¶NaN¶6¶18                              :: ms, every 0,1 s, round trip  :: 1 row without a value
-            seq,rtt¶1,¶2,7¶3,3¶4,9                   :: ms, every 100ms              :: 1 row without a value
+            seq,rtt¶1,¶2,7¶3,3¶4,9                   :: ms, every 100ms, one way     :: 1 row without a value
             0,7¶2,3¶3,9                              :: ms, time 1, times in 100ms   :: again after 0.4 s
             t_s,value¶0,7¶200,3¶300,9                :: ms, time t_s, times in ms    :: again after 0.4 s
-            t_ms,rtt¶0,lost¶50,7¶200,3¶300,9¶,n/a    :: ms, time t_ms                :: 2 rows without a value
-            t_ms,rtt¶0,7¶200,3¶300,9¶350,            :: ms, time t_ms                :: again after 0.4 s
-            t_ms,rtt¶300,9¶200,3¶0,7                 :: ms, time t_ms                :: warning: the time goes back in line 3
-            t_ms,rtt¶0,7¶200,5¶200,3¶200,¶300,9      :: ms, time t_ms                :: warning: a later row with the same time replaces 1 delay
+            t_ms,rtt¶0,lost¶50,7¶200,3¶300,9¶,n/a    :: ms, time t_ms, one way       :: 2 rows without a value
+            t_ms,rtt¶0,7¶200,3¶300,9¶350,            :: ms, time t_ms, one way       :: again after 0.4 s
+            t_ms,rtt¶300,9¶200,3¶0,7                 :: ms, time t_ms, one way       :: 3 delays
+            t_ms,rtt¶0,7¶200,3¶200,3¶200,¶300,9      :: ms, time t_ms, one way       :: 4 delays
             t_ms,metric,value¶0,a,7¶0,b,1¶200,a,3¶300,a,9 :: ms, time t_ms, metric a :: 1 row of other metrics
-            rtt_ms¶7¶NaN¶""¶3¶9                      :: ms, one way, every 100ms     :: warning: line 4 is empty
+            rtt_ms¶7¶NaN¶""¶3¶9                      :: ms, one way, every 100ms, empty lines skipped :: 3 delays
+            delay_ms¶7¶¶3¶9                                :: every 100ms, empty lines lost :: 3 delays
+            delay_ms¶7¶0¶3¶9                               :: every 100ms, zeros lost :: 1 row without a value
             h : 14 - 6 18                            :: every 100ms                  :: 1 lost
             h: icmp_seq=65534 time=14 ms¶h: icmp_seq=0 time=6 ms¶h: icmp_seq=1 time=18 ms :: every 100ms :: 3 pings
-            h: icmp_seq=1 time=14 ms¶Request timeout for icmp_seq 2¶h: icmp_seq=4 time=18 ms¶h: icmp_seq=3 time=6 ms :: every 100ms :: goes back
+            h: icmp_seq=1 time=14 ms¶Request timeout for icmp_seq 2¶h: icmp_seq=4 time=18 ms¶h: icmp_seq=3 time=6 ms :: every 100ms :: 3 pings
             Reply from h: time=14ms¶Request timed out.¶Reply from h: time=6ms¶Reply from h: time=18ms :: every 100ms :: 1 lost
             h : [0], 64 bytes, 14 ms¶h : [1], timed out¶h : [2], 64 bytes, 6 ms¶h : [3], 64 bytes, 18 ms :: every 100ms :: 1 lost
             [1767225600.1] h: seq=1 time=14 ms¶[1767225600.3] h: seq=2 time=6 ms¶[1767225600.4] h: seq=3 time=18 ms :: time 1 :: 3 pings
@@ -101,7 +103,7 @@ class TimedTraceTest {
         StringBuilder text = new StringBuilder("time_ns,delay_ns");
         for (int row = 0; row < 1500; row++) {
             long time = random.nextLong(5000);
-            reference.put(time, random.nextLong(1, 1000));
+            reference.putIfAbsent(time, random.nextLong(1, 1000));
             text.append('¶').append(time).append(',').append(reference.get(time));
         }
         long period = 2 * reference.lastKey() - reference.lowerKey(reference.lastKey()) - reference.firstKey();
@@ -142,14 +144,17 @@ class TimedTraceTest {
             seq,ts,rtt¶1,1767225600,7¶2,1767225601,3¶3,1767225602,9 :: ts
             [1767225600.1] h: seq=1 time=14 ms¶[1767225600.3] h: seq=2 time=6 ms :: 1
             """)
-    void a_replay_by_rows_names_the_times_that_it_leaves_unused(String text, String column) {
-        assertThat(read(text, "ms").summary())
-                .endsWith("; each message takes the next row, so add the option 'time " + column
-                        + "' to replay by the clock");
-        assertThat(read(text, "ms, time " + column).summary())
-                .contains("replayed by the clock")
-                .doesNotContain("warning");
-        assertThat(SavedDelayFile.list(folder, text, "ms").summary()).doesNotContain("clock");
+    void a_trace_with_times_says_whether_they_count(String text, String column) {
+        String options = "ms, one way";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(text, options))
+                .withMessage("d can mean two things: column " + column
+                        + " may have the times of its rows; add the option 'time " + column
+                        + "' or 'every 1s' to replay by the clock, or 'time none' to give each message the next row");
+        assertThat(read(text, options + ", time " + column).summary()).contains("replayed by the clock");
+        assertThat(read(text, options + ", time none").summary()).doesNotContain("clock");
+        assertThat(SavedDelayFile.list(folder, text, options).summary()).doesNotContain("clock");
     }
 
     @ParameterizedTest

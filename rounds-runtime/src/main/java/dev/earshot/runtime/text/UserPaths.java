@@ -1,9 +1,11 @@
 package dev.earshot.runtime.text;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Paths as people type them where no shell expands them. */
@@ -40,6 +42,32 @@ public final class UserPaths {
         } catch (InvalidPathException e) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a valid path on this system: " + e.getReason(), e);
+        }
+    }
+
+    /**
+     * Refuses a name that stands for two files with different contents.
+     *
+     * @param places where the file may be
+     * @throws IllegalArgumentException if two of them exist, and differ
+     */
+    public static void requireUnambiguous(String name, List<Path> places) {
+        List<Path> found = places.stream().filter(Files::exists).toList();
+        for (Path other : found) {
+            if (!areAlike(found.get(0), other)) {
+                throw new IllegalArgumentException(
+                        "'" + name + "' may be " + found.get(0).normalize() + " or " + other.normalize()
+                                + ", which differ; write the whole path of one, or run the study in its own folder");
+            }
+        }
+    }
+
+    private static boolean areAlike(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other)
+                    || (Files.isRegularFile(one) && Files.isRegularFile(other) && Files.mismatch(one, other) < 0);
+        } catch (IOException e) {
+            return false;
         }
     }
 }
