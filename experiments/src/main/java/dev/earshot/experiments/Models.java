@@ -8,6 +8,7 @@ import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.notation.UnnamedParametersException;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
@@ -197,14 +198,16 @@ public final class Models {
         return UserClass.isNamedBy(model) || DelayFile.isNamedBy(model);
     }
 
-    /** Empty if a stored study names a class that is not here. Nothing is run then, so any model can stand in. */
+    /** Empty if a stored study names a class that is not here, or that its labels cannot be bound to. Nothing is run then, so any model can stand in. */
     private <T> Optional<UserClass<T>> own(String text, Class<T> wanted) {
         try {
             UserClass<T> own = UserClass.of(text, wanted, classes);
             loaded.accept(hashes.computeIfAbsent(own.type(), Models::hashed));
             return Optional.of(own);
         } catch (IllegalArgumentException e) {
-            if (files.rules != DelayFileRules.UNPARSED || !(e.getCause() instanceof ClassNotFoundException)) {
+            boolean isAbsent =
+                    e.getCause() instanceof ClassNotFoundException || e instanceof UnnamedParametersException;
+            if (files.rules != DelayFileRules.UNPARSED || !isAbsent) {
                 throw e;
             }
             loaded.accept(LoadedContent.ABSENT);

@@ -180,7 +180,8 @@ class UserClassAdaptersTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             delay: @Telling(5ms)                :: which takes (Duration base, int weight)
-            delay: @Telling(weight 1, base 5ms) :: 'weight 1' is given where base is expected
+            delay: @Telling(wait 1, base 5ms)   :: no parameter is named wait
+            delay: @Telling(base 1ms, base 5ms) :: base is given twice
             delay: @Telling(5ms, 1.5)           :: '1.5' is not a whole number
             delay: @Telling(5ms, 0)             :: threw IllegalArgumentException: no weight
             delay: @Telling(0ms, -1)            :: ns; return 0 or more

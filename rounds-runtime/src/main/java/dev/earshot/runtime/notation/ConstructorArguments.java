@@ -7,10 +7,14 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,33 +48,72 @@ final class ConstructorArguments {
 
     /** As in {@code (Duration base, int)}. */
     static String signature(Constructor<?> constructor) {
-        return written(constructor).stream()
-                .map(each -> each.getType().getSimpleName() + (each.isNamePresent() ? " " + each.getName() : ""))
+        List<Parameter> parameters = written(constructor);
+        List<String> names = names(constructor);
+        return IntStream.range(0, parameters.size())
+                .mapToObj(
+                        i -> parameters.get(i).getType().getSimpleName() + (names.isEmpty() ? "" : " " + names.get(i)))
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** The values of those parameters, from as many texts. */
-    static List<Object> values(Constructor<?> constructor, List<String> texts) {
-        List<Parameter> parameters = written(constructor);
-        return IntStream.range(0, texts.size())
-                .mapToObj(i ->
-                        value(parameters.get(i).getType(), unlabelled(parameters.get(i), texts.get(i), constructor)))
-                .toList();
+    /** Those of the parameters that take a text; none if the class has no names. */
+    private static List<String> names(Constructor<?> constructor) {
+        Class<?>[] types = constructor.getParameterTypes();
+        return ParameterNames.of(constructor)
+                .map(all -> IntStream.range(0, types.length)
+                        .filter(i -> types[i] != Context.class)
+                        .mapToObj(all::get)
+                        .toList())
+                .orElse(List.of());
     }
 
-    private static String unlabelled(Parameter parameter, String text, Constructor<?> constructor) {
-        Matcher labelled = LABELLED.matcher(text);
-        if (!labelled.matches()) {
-            return text;
+    /**
+     * The texts without their labels, in the order of the parameters. A label binds its text to the parameter of that
+     * name, and the other texts fill the remaining parameters in order.
+     */
+    static List<String> bound(Constructor<?> constructor, List<String> texts) {
+        List<String> keys =
+                names(constructor).stream().map(ConstructorArguments::key).toList();
+        Map<Integer, String> named = new HashMap<>();
+        Queue<String> others = new ArrayDeque<>();
+        for (String text : texts) {
+            Matcher labelled = LABELLED.matcher(text);
+            int place = labelled.matches() ? keys.indexOf(key(labelled.group(1))) : -1;
+            if (place < 0) {
+                others.add(text);
+            } else if (named.put(place, labelled.group(3)) != null) {
+                throw new IllegalArgumentException(
+                        labelled.group(1) + " is given twice; the arguments are " + signature(constructor));
+            }
         }
-        boolean named = key(labelled.group(1)).equals(key(parameter.getName()));
-        if (!named && parameter.getType() == String.class && labelled.group(2).isBlank()) {
+        List<String> bound = new ArrayList<>();
+        for (Parameter parameter : written(constructor)) {
+            String text = named.get(bound.size());
+            bound.add(text != null ? text : positional(parameter, others.remove(), constructor));
+        }
+        return bound;
+    }
+
+    private static String positional(Parameter parameter, String text, Constructor<?> constructor) {
+        Matcher labelled = LABELLED.matcher(text);
+        if (!labelled.matches()
+                || (parameter.getType() == String.class && labelled.group(2).isBlank())) {
             return text;
-        } else if (!named && parameter.isNamePresent()) {
-            throw new IllegalArgumentException("'" + text + "' is given where " + parameter.getName()
-                    + " is expected; the arguments are " + signature(constructor));
+        } else if (!names(constructor).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no parameter is named " + labelled.group(1) + "; the arguments are " + signature(constructor));
+        } else if (written(constructor).size() > 1) {
+            throw new UnnamedParametersException(constructor.getDeclaringClass(), labelled.group(1));
         }
         return labelled.group(3);
+    }
+
+    /** The values of the parameters that take a text, from texts that are {@link #bound}. */
+    static List<Object> values(Constructor<?> constructor, List<String> bound) {
+        List<Parameter> parameters = written(constructor);
+        return IntStream.range(0, bound.size())
+                .mapToObj(i -> value(parameters.get(i).getType(), bound.get(i)))
+                .toList();
     }
 
     private static Object value(Class<?> type, String text) {

@@ -42,10 +42,13 @@ public record NamedValues(String name, List<String> values) {
         return name.equals(wanted) && values.size() == count;
     }
 
-    /** A value with this label; the label may be left out. */
+    /** The value with this label, or else the one in this place. */
     public String value(int place, String label) {
-        String value = values.get(place);
-        return value.startsWith(label + " ") ? value.substring(label.length()).strip() : value;
+        return values.stream()
+                .filter(value -> value.startsWith(label + " "))
+                .map(value -> value.substring(label.length()).strip())
+                .findFirst()
+                .orElse(values.get(place));
     }
 
     /**

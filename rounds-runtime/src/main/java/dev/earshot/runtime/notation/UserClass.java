@@ -31,7 +31,9 @@ public final class UserClass<T> {
 
     private final String text;
     private final Class<T> wanted;
+    /** Without labels, in the order of the parameters. */
     private final List<String> arguments;
+
     private final Constructor<?> constructor;
     private final List<Object> values;
     private final Optional<PerRunClassLoader.Source> reloaded;
@@ -39,9 +41,9 @@ public final class UserClass<T> {
     private UserClass(String text, Class<T> wanted, Class<?> type, List<String> arguments) {
         this.text = text;
         this.wanted = wanted;
-        this.arguments = arguments;
         this.constructor = constructor(type, arguments);
-        this.values = ConstructorArguments.values(constructor, arguments);
+        this.arguments = ConstructorArguments.bound(constructor, arguments);
+        this.values = ConstructorArguments.values(constructor, this.arguments);
         this.reloaded = PerRunClassLoader.neededBy(type);
     }
 
@@ -114,8 +116,10 @@ public final class UserClass<T> {
 
     private static boolean fits(Constructor<?> constructor, List<String> arguments) {
         try {
-            ConstructorArguments.values(constructor, arguments);
+            ConstructorArguments.values(constructor, ConstructorArguments.bound(constructor, arguments));
             return true;
+        } catch (UnnamedParametersException e) {
+            throw e;
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -137,7 +141,11 @@ public final class UserClass<T> {
                 PerRunClassLoader.Source source = reloaded.get();
                 PerRunClassLoader loader =
                         site.ofRun(source, PerRunClassLoader.class, () -> new PerRunClassLoader(source));
-                Constructor<?> own = constructor(Class.forName(type().getName(), true, loader), arguments);
+                Constructor<?> own = Stream.of(
+                                Class.forName(type().getName(), true, loader).getConstructors())
+                        .filter(each -> each.toString().equals(constructor.toString()))
+                        .findFirst()
+                        .orElseThrow();
                 return construct(own, ConstructorArguments.values(own, arguments), context);
             }
             return construct(constructor, values, context);
