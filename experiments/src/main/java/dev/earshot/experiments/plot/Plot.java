@@ -1,6 +1,7 @@
 package dev.earshot.experiments.plot;
 
 import dev.earshot.experiments.plot.PlotPanel.Series;
+import dev.earshot.runtime.text.CsvCell;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -182,22 +183,19 @@ public final class Plot {
 
     /** The points as CSV, in the units of the axes. */
     public String csv() {
-        StringBuilder text = new StringBuilder("panel,line," + quoted(xLabel) + "," + quoted(yLabel) + ",low,high\n");
+        StringBuilder text =
+                new StringBuilder("panel,line," + CsvCell.of(xLabel) + "," + CsvCell.of(yLabel) + ",low,high\n");
         csvLines.forEach(row -> measured(row.line())
                 .forEach(it -> text.append(String.join(
                                 ",",
-                                quoted(row.panel()),
-                                quoted(row.line().name()),
-                                categories.isEmpty() ? plain(it.x) : quoted(categories.get((int) it.x)),
+                                CsvCell.of(row.panel()),
+                                CsvCell.of(row.line().name()),
+                                categories.isEmpty() ? plain(it.x) : CsvCell.of(categories.get((int) it.x)),
                                 plain(it.y),
                                 plain(it.low),
                                 plain(it.high)))
                         .append('\n')));
         return text.toString();
-    }
-
-    private static String quoted(String text) {
-        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 
     private static String plain(double value) {

@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.runtime.text.CsvCell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ public final class Rows {
 
     private static final int ORIGINAL =
             (int) Stream.of(Metric.values()).filter(Metric::isOriginal).count();
-
-    private static final Pattern PLAIN = Pattern.compile("[^\",\r\n]*");
 
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
@@ -136,7 +135,7 @@ public final class Rows {
     }
 
     private static String quoted(String text) {
-        return PLAIN.matcher(text).matches() ? text : '"' + onOneLine(text).replace("\"", "\"\"") + '"';
+        return CsvCell.of(onOneLine(text));
     }
 
     /** A value as it is read back. */

@@ -1,6 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Key;
+import dev.earshot.runtime.text.CsvCell;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class RunCsvHeader {
         Iterator<String> texts = select(KEYS, Rows.fields(row)).iterator();
         List<String> values = new ArrayList<>();
         for (Key key : Key.values()) {
-            String text = texts.next();
+            String text = CsvCell.unmarked(texts.next());
             values.add(text.isEmpty() && key.isOptional() ? key.ifUnnamed() : text);
         }
         return values;

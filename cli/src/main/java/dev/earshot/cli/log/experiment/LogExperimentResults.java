@@ -8,6 +8,7 @@ import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
 import dev.earshot.experiments.statistics.RatioEstimator;
+import dev.earshot.runtime.text.CsvCell;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ final class LogExperimentResults {
                 .interval(0.5);
     }
 
-    /** A line for each run of the default and the named protocols. Names of classes need no quotes. */
+    /** A line for each run of the default and the named protocols.  */
     String csv() {
         StringBuilder text = new StringBuilder("protocol,seed");
         for (LogExperimentMetric metric : LogExperimentMetric.values()) {
@@ -140,7 +141,7 @@ final class LogExperimentResults {
         Map<String, List<Row>> named = new LinkedHashMap<>(runs);
         runs.keySet().stream().skip(1).filter(row -> !likes.containsKey(row)).forEach(named::remove);
         named.forEach((protocol, rows) -> rows.forEach(row -> {
-            text.append('\n').append(protocol).append(',').append(row.seed());
+            text.append('\n').append(CsvCell.of(protocol)).append(',').append(row.seed());
             row.measured().values().forEach(value -> text.append(',').append(number(value, STORED_DIGITS)));
         }));
         return text.append('\n').toString();
