@@ -161,6 +161,7 @@ public final class Shell {
         }
         if (command instanceof ReportingCommand reporting) {
             reporting.removeEarlierReport(console);
+            reporting.claimReport(console);
         }
         prepare.accept(command);
         return SERVICES.contains(chosen.getCommandName())

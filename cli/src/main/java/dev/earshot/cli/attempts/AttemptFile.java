@@ -2,6 +2,7 @@ package dev.earshot.cli.attempts;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.verifier.attempts.Attempt;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public final class AttemptFile implements AutoCloseable {
      */
     public static AttemptFile create(Console console, Path file) {
         try {
-            Path place = console.resolve(file).toAbsolutePath();
+            Path place = OutputKind.ATTEMPTS.claim(console, file).toAbsolutePath();
             Path folder = place.getParent();
             if (folder != null && !Files.isDirectory(folder)) {
                 Files.createDirectories(folder);

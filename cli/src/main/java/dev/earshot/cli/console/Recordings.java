@@ -5,7 +5,6 @@ import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -65,9 +64,6 @@ public final class Recordings {
         }
         try {
             return ItfFile.read(file.toString(), place);
-        } catch (CharacterCodingException e) {
-            throw new InputException(
-                    "'" + file + "' is not UTF-8 text; name a file that verify, explore, sample or run has written", e);
         } catch (IOException e) {
             throw new InputException(
                     "'" + file + "' cannot be read: " + why(e)
@@ -77,12 +73,12 @@ public final class Recordings {
     }
 
     /**
-     * Writes an executed run to a file, replacing its contents; creates its folder.
+     * Writes an executed run to a file, in place of an earlier one; creates its folder.
      *
      * @throws InputException if it cannot be written
      */
     public static void write(Console console, Path file, Protocol<?> protocol, Trace trace) {
-        write(console, file, ItfWriter.write(protocol, trace));
+        write(console, file, OutputKind.TRACE, ItfWriter.write(protocol, trace));
     }
 
     /**
@@ -90,8 +86,8 @@ public final class Recordings {
      *
      * @throws InputException if it cannot be written
      */
-    public static void write(Console console, Path file, String text) {
-        Path place = console.resolve(file);
+    public static void write(Console console, Path file, OutputKind kind, String text) {
+        Path place = kind.claim(console, file);
         try {
             if (place.getParent() != null) {
                 Files.createDirectories(place.getParent());

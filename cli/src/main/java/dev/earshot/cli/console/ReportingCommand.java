@@ -3,7 +3,7 @@ package dev.earshot.cli.console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,16 +14,18 @@ public interface ReportingCommand {
     Optional<Path> reportFolder();
 
     /** The names of the files with verdicts that the command writes there, with its present options; those of all formats if its own is unknown. */
-    List<String> reportNames();
+    Map<String, OutputKind> reportFiles();
 
     /**
-     * Removes those files, and no others.
+     * Removes those files, if Earshot wrote them.
      *
      * @throws InputException if one cannot be removed, or another command is using the folder
      */
     default void removeEarlierReport(Console console) {
         for (Path file : reportFolder().stream()
-                .flatMap(folder -> reportNames().stream().map(folder::resolve))
+                .flatMap(folder -> reportFiles().entrySet().stream()
+                        .filter(it -> !it.getValue().isForeign(console.resolve(folder.resolve(it.getKey()))))
+                        .map(it -> folder.resolve(it.getKey())))
                 .filter(file -> Files.isRegularFile(console.resolve(file)))
                 .toList()) {
             try (Folders lock = new Folders()) {
@@ -33,5 +35,15 @@ public interface ReportingCommand {
                 throw Recordings.unwritable("the report", file, e, "--out");
             }
         }
+    }
+
+    /**
+     * Refuses, before any work, to write a report in the place of another file.
+     *
+     * @throws InputException if one is there
+     */
+    default void claimReport(Console console) {
+        reportFolder()
+                .ifPresent(folder -> reportFiles().forEach((name, kind) -> kind.claim(console, folder.resolve(name))));
     }
 }

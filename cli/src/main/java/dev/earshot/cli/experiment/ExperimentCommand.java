@@ -10,6 +10,7 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.Question;
+import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
@@ -130,14 +131,13 @@ public final class ExperimentCommand extends Question implements Shardable {
             throw new InputException("--replace cannot be combined with --shard; give the shards another --out");
         }
         StudyText text = shards.map(ExperimentShards::text).orElseGet(() -> StudyText.read(console, file, settings));
-        Path relative = folder != null
-                ? folder
-                : Path.of("target", "earshot", Experiment.nameIn(text.entries()).replaceAll("[^\\w-]+", "-"));
+        Path relative = folder != null ? folder : StudyFolderName.of(console, Experiment.nameIn(text.entries()));
         try {
             if (shard.isPresent()) {
                 return shard(console, text, shard.get(), relative);
             }
-            StudyReport report = new StudyReport(console, classPath, relative, undecided);
+            StudyReport report =
+                    new StudyReport(console, classPath, relative, undecided, new StudyFiles(console, relative));
             return shards.isPresent() ? merged(console, text, shards.get(), report) : whole(console, text, report);
         } catch (UncheckedIOException e) {
             throw new InputException(
@@ -161,7 +161,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         boolean continues = !replaces && Origin.hasStudy(out);
         Optional<StoredFolder> stored = Optional.empty();
         if (continues) {
-            console.folders().take(console, report.folder(), "--out");
+            report.files().take();
             stored = StoredFolder.read(console, classPath, text, out);
         }
         if (stored.isPresent() && stored.get().answers() && !stored.get().gainsByRuns()) {
@@ -184,7 +184,7 @@ public final class ExperimentCommand extends Question implements Shardable {
                     .reportInstead(console, report, e.getMessage());
         }
         if (!continues) {
-            console.folders().take(console, report.folder(), "--out");
+            report.files().take();
         }
         try {
             return ran(console, experiment, text, report);
@@ -201,20 +201,22 @@ public final class ExperimentCommand extends Question implements Shardable {
         RepeatFolder repeat = repeatFolder(console, text).with(experiment, text, classPath.get(console));
         Path out = console.resolve(report.folder());
         if (replaces) {
-            discard(out);
+            discard(out, report.files());
         }
         List<Run> runs = swept(console, out, progress -> sweep(console, experiment, out, progress));
         withOptions(repeat).write(out, StudyReport.version());
         noteDown(console, runs);
         Answer answer = report.write(Summary.of(experiment, runs), environment(console, experiment, Origin.machine()));
-        writeRows(console, experiment, runs, out);
+        if (writeRows(console, experiment, runs, out)) {
+            report.files().record();
+        }
         return answer;
     }
 
-    private static void discard(Path out) {
+    private static void discard(Path out, StudyFiles files) {
         try {
             if (Origin.hasStudy(out)) {
-                OutdatedPlots.delete(out);
+                OutdatedPlots.delete(out, files::claimPlot);
                 Files.deleteIfExists(out.resolve("report.html"));
                 Files.deleteIfExists(out.resolve(StoredSummary.FILE));
                 ExperimentRunner.discard(out);
@@ -272,7 +274,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         RepeatFolder repeat = stored.obstacle().isEmpty()
                 ? RepeatFolder.of(console, text).with(experiment, text, stored.classes())
                 : RepeatFolder.of(console, text).withoutFiles(experiment, text);
-        console.folders().take(console, report.folder(), "--out");
+        report.files().take();
         Path out = console.resolve(report.folder());
         List<Run> runs = records.merge(shards, out);
         // the copies of an earlier merge may be the last ones
@@ -291,10 +293,11 @@ public final class ExperimentCommand extends Question implements Shardable {
         return report.write(summary, environment);
     }
 
-    private static void writeRows(Console console, Experiment experiment, List<Run> runs, Path out) {
+    /** Returns whether the study has such a file. */
+    private static boolean writeRows(Console console, Experiment experiment, List<Run> runs, Path out) {
         // a file of an earlier attempt would number the settings wrongly once values are added
         if (!experiment.instanceRows() && !Files.exists(out.resolve(InstanceCsv.FILE))) {
-            return;
+            return false;
         }
         int missing;
         try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
@@ -306,6 +309,7 @@ public final class ExperimentCommand extends Question implements Shardable {
                     .println("note: " + InstanceCsv.FILE + " lacks " + Words.count(missing, "real-time run")
                             + " from before rows were asked for");
         }
+        return true;
     }
 
     /** Prints one note for each setting and process, however many runs it concerns. */
@@ -376,8 +380,8 @@ public final class ExperimentCommand extends Question implements Shardable {
     private static String kept(
             ClassPathOption classPath, Console console, Protocol<?> algorithm, Trace trace, boolean real) {
         Refutation<?> refutation = new Refutation<>(algorithm, trace, false);
-        Path kept = Path.of("target", "earshot").resolve(refutation.fileName("experiment"));
-        Recordings.write(console, kept, algorithm, trace);
+        Path kept = RunFiles.write(
+                console, Path.of("target", "earshot").resolve(refutation.fileName("experiment")), algorithm, trace);
         return refutation.text(console.tableWidth()) + (real ? refutation.late() : "") + "  replay:  "
                 + classPath.replaying(kept) + "\n";
     }

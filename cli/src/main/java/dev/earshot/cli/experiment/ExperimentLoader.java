@@ -56,7 +56,7 @@ final class ExperimentLoader {
                 .toList();
     }
 
-    /** Where delay files are looked for, in this order. */
+    /** Where delay files are looked for. */
     static List<Path> directories(Console console, StudyText text) {
         return List.of(console.directory(), console.resolve(text.folder()));
     }
@@ -88,6 +88,9 @@ final class ExperimentLoader {
     }
 
     private static Experiment read(Console console, ClassPathOption classPath, StudyText text, DelayFileRules rules) {
+        if (rules == DelayFileRules.NEW_STUDY) {
+            text.requireUnambiguousSources(console);
+        }
         List<String> code = new ArrayList<>(text.protocolNames());
         text.values(Experiment.SOURCES).forEach(value -> code.add(source(value, console)));
         ClassPath classes = classPath.including(console, code).get(console);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param undecided the fraction of the instances of a setting that may be undecided
  */
 @NullMarked
-record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided) {
+record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided, StudyFiles files) {
     /** The version of this Earshot. */
     static String version() {
         return new Version().getVersion()[0].substring("earshot ".length());
@@ -29,9 +29,10 @@ record StudyReport(Console console, ClassPathOption classPath, Path folder, doub
     /** @param environment the release, the machine and the files that made the runs */
     Answer write(Summary summary, Map<String, String> environment) {
         Path out = console.resolve(folder);
-        ExperimentReport.write(summary, out, environment);
+        ExperimentReport.write(summary, out, environment, files::claimPlot);
         Answer answer = answer(summary, Optional.of(folder), environment);
         ExperimentReport.replace(out.resolve(StoredSummary.FILE), AnswerFormat.JSON.write("experiment", answer));
+        files.record();
         return answer;
     }
 

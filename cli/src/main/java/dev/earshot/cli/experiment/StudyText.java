@@ -3,14 +3,18 @@ package dev.earshot.cli.experiment;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.sources.SourceFile;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.file.ExperimentFile;
+import dev.earshot.runtime.text.UserPaths;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +22,12 @@ import org.jspecify.annotations.Nullable;
  * A study as it was written, in its file and in {@code --set}. Source files have their paths from the working directory.
  *
  * @param entries of which a later one overrides an earlier one with its key
- * @param folder that of the study file, where delay files are looked for after the working directory
+ * @param folder that of the study file, where delay files are looked for besides the working directory
  */
 @NullMarked
 record StudyText(List<SettingLine> entries, Path folder) {
+    private static final String SET = "--set";
+
     /** No value of a list begins as the second half of 0,05 does. */
     private static final Pattern FRACTION = Pattern.compile("[0-9],0[0-9]");
 
@@ -68,6 +74,26 @@ record StudyText(List<SettingLine> entries, Path folder) {
                 .toList();
     }
 
+    /** Refuses a source beside the study file whose name is also that of another in the working directory. */
+    void requireUnambiguousSources(Console console) {
+        Stream.concat(values(Key.PROTOCOL.word()).stream(), values(Experiment.SOURCES).stream())
+                .filter(value -> !value.where().equals(SET))
+                .map(value -> protocolName(value.text()))
+                .filter(name -> SourceFile.isNamedBy(name)
+                        && !folder.toString().isEmpty()
+                        && name.startsWith(folder + File.separator))
+                .forEach(beside -> {
+                    String written =
+                            beside.substring(folder.toString().length()).substring(1);
+                    try {
+                        UserPaths.requireUnambiguous(
+                                written, List.of(console.resolve(Path.of(beside)), console.resolve(Path.of(written))));
+                    } catch (IllegalArgumentException e) {
+                        throw new InputException(String.valueOf(e.getMessage()), e);
+                    }
+                });
+    }
+
     private static SettingLine withSourcesBeside(Path file, SettingLine entry, Console console) {
         List<SettingLine.Value> values = new ArrayList<>();
         for (SettingLine.Value value : entry.values()) {
@@ -101,11 +127,11 @@ record StudyText(List<SettingLine> entries, Path folder) {
                     && i < setting.length()
                     && FRACTION.matcher(setting).region(i - 1, setting.length()).lookingAt();
             if (c == ',' && !decimal && (depth <= 0 || i == setting.length())) {
-                values.add(new SettingLine.Value(
-                        "--set", setting.substring(begin, i).strip()));
+                values.add(
+                        new SettingLine.Value(SET, setting.substring(begin, i).strip()));
                 begin = i + 1;
             }
         }
-        return new SettingLine("--set", setting.substring(0, equals).strip(), values);
+        return new SettingLine(SET, setting.substring(0, equals).strip(), values);
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.cli.explore;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.ReportingCommand;
 import dev.earshot.cli.console.Screen;
@@ -29,9 +30,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -228,11 +231,10 @@ public final class ExploreCommand implements Command, ReportingCommand {
     }
 
     @Override
-    public List<String> reportNames() {
+    public Map<String, OutputKind> reportFiles() {
         return (form == null ? Stream.of(Form.values()) : Stream.of(form))
                 .filter(it -> it != Form.TEXT)
-                .map(it -> it.fileName)
-                .toList();
+                .collect(Collectors.toMap(it -> it.fileName, it -> OutputKind.REPORT));
     }
 
     private List<Protocol<?>> protocols(Console console) {
@@ -317,7 +319,7 @@ public final class ExploreCommand implements Command, ReportingCommand {
         if (folder != null && form != Form.TEXT) {
             Path file = folder.resolve(form.fileName);
             try {
-                Files.writeString(console.resolve(file), written);
+                Files.writeString(OutputKind.REPORT.claim(console, file), written);
             } catch (IOException e) {
                 throw Recordings.unwritable("the answer", file, e, "--out");
             }

@@ -82,7 +82,7 @@ public final class Protocols {
                                                 + " either; give its full name, as in dev.you.Algorithm")));
     }
 
-    /** A protocol's name in a study or a group file. A source is looked for beside that file, then in the working directory. */
+    /** A protocol's name in a study or a group file. A source lies beside that file or in the working directory. */
     public static String namedIn(Path file, String name, Console console) {
         if (!SourceFile.isNamedBy(name)) {
             return name;

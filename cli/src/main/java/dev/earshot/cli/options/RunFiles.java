@@ -2,6 +2,7 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -47,14 +48,19 @@ public final class RunFiles {
 
     /**
      * Writes a counterexample, and tells where it is. If the default folder cannot be written, as in a read-only
-     * working directory, that is a temporary folder: the verdict must not be lost for want of a file.
+     * working directory, that is a temporary folder: the verdict must not be lost for want of a file. For the same
+     * reason the name gets a number if a file of the user has it.
      *
      * @throws InputException if it cannot be written
      */
     public static Path write(Console console, Path file, Protocol<?> protocol, Trace trace) {
         try {
-            Recordings.write(console, file, protocol, trace);
-            return file;
+            Path free = file;
+            for (int i = 2; OutputKind.TRACE.isForeign(console.resolve(free)); i++) {
+                free = file.resolveSibling(numbered(file.getFileName().toString(), i));
+            }
+            Recordings.write(console, free, protocol, trace);
+            return free;
         } catch (InputException unwritable) {
             if (!DEFAULT.equals(file.getParent())) {
                 throw unwritable;
@@ -87,8 +93,12 @@ public final class RunFiles {
     public String unused(String name) {
         String unused = name;
         for (int i = 2; !names.add(unused.toLowerCase(Locale.ROOT)); i++) {
-            unused = name.replace(".itf.json", "-" + i + ".itf.json");
+            unused = numbered(name, i);
         }
         return unused;
+    }
+
+    private static String numbered(String name, int number) {
+        return name.replace(".itf.json", "-" + number + ".itf.json");
     }
 }

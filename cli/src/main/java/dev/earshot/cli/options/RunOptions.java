@@ -1,5 +1,7 @@
 package dev.earshot.cli.options;
 
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
@@ -35,6 +37,14 @@ public final class RunOptions {
     /** The inputs of p0, p1, … */
     public List<Object> values(Protocol<?> algorithm, int n) {
         return InputTexts.parse(inputs, algorithm, n);
+    }
+
+    /** Locks the folder, and refuses a file of the user as the recording, before any run. */
+    public void takePlaces(Console console) {
+        RunFiles.takeIfNamed(console, folder);
+        if (file != null) {
+            OutputKind.TRACE.claim(console, file);
+        }
     }
 
     /** Where a run that refutes a claim is saved. */

@@ -2,6 +2,7 @@ package dev.earshot.cli.run;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.diagram.RunPage;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -102,23 +102,27 @@ final class ReplayOutputOptions {
 
     /** Writes the files; none if one of them cannot be made. */
     void write(Console console, Protocol<?> protocol, Trace trace, StepRange window) {
-        List<Map.Entry<Path, String>> files = new ArrayList<>();
+        record Output(Path file, OutputKind kind, String text) {}
+        List<Output> files = new ArrayList<>();
         if (picture != null || page != null) {
             RunView run = RunView.withTruths(trace, List.of());
             try {
                 Optional.ofNullable(picture)
-                        .ifPresent(file -> files.add(Map.entry(file, SpaceTimeSvg.file(run, window))));
-                Optional.ofNullable(page).ifPresent(file -> files.add(Map.entry(file, RunPage.html(run, window))));
+                        .ifPresent(file ->
+                                files.add(new Output(file, OutputKind.PICTURE, SpaceTimeSvg.file(run, window))));
+                Optional.ofNullable(page)
+                        .ifPresent(file -> files.add(new Output(file, OutputKind.PAGE, RunPage.html(run, window))));
             } catch (IllegalArgumentException e) {
                 throw new InputException(e.getMessage() + "; choose a part with --show-rounds or --show-processes", e);
             }
         }
         if (save != null) {
-            files.add(Map.entry(save, ItfWriter.write(protocol, trace)));
+            files.add(new Output(save, OutputKind.TRACE, ItfWriter.write(protocol, trace)));
         }
         if (tagged != null) {
-            files.add(Map.entry(tagged, ItfWriter.writeTagged(protocol, trace)));
+            files.add(new Output(tagged, OutputKind.TRACE, ItfWriter.writeTagged(protocol, trace)));
         }
-        files.forEach(file -> Recordings.write(console, file.getKey(), file.getValue()));
+        files.forEach(it -> it.kind().claim(console, it.file()));
+        files.forEach(it -> Recordings.write(console, it.file(), it.kind(), it.text()));
     }
 }

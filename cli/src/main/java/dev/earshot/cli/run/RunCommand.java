@@ -112,7 +112,7 @@ public final class RunCommand extends Question {
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
-        RunFiles.takeIfNamed(console, options.folder);
+        options.takePlaces(console);
         return run(
                 console,
                 algorithm,

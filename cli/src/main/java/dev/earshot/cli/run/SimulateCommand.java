@@ -136,7 +136,7 @@ public final class SimulateCommand extends Question implements Shardable {
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
         if (sharding.shard(spec).isEmpty()) {
-            RunFiles.takeIfNamed(console, options.folder);
+            options.takePlaces(console);
         }
         return answer(console, algorithm, setting(console, algorithm));
     }
@@ -147,7 +147,7 @@ public final class SimulateCommand extends Question implements Shardable {
 
     /** The figures are those of the shards. Only the code that made them repeats the runs that the answer shows. */
     private Answer merged(Console console, ShardSet shards) throws InterruptedException {
-        RunFiles.takeIfNamed(console, options.folder);
+        options.takePlaces(console);
         boolean isUpgraded = !shards.areOf(SimulatedRunSeries.CODE);
         StoredAlgorithm found = StoredAlgorithm.of(shards, isUpgraded, () -> protocol.make(console, group.n));
         if (isUpgraded || found.protocol().isEmpty()) {

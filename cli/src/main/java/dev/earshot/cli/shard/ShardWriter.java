@@ -2,6 +2,7 @@ package dev.earshot.cli.shard;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
@@ -110,6 +111,9 @@ public final class ShardWriter implements AutoCloseable {
             ShardFile file =
                     ShardFile.read(path, named(path.getFileName().toString()).toString(), record -> {});
             file.header().ifPresent(there -> requireSame(file.name(), there));
+            if (file.header().isEmpty() && file.name().endsWith(ShardFile.WHOLE)) {
+                OutputKind.SHARD.claim(console, named(path.getFileName().toString()));
+            }
             if (file.name().endsWith(ShardFile.WHOLE)) {
                 file.fault()
                         .ifPresent(fault ->

@@ -1,6 +1,7 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Words;
@@ -76,7 +77,9 @@ public final class Decided implements AutoCloseable {
         this.console = console;
         this.folder = folder;
         try {
-            this.file = folder == null ? null : Files.newBufferedWriter(console.resolve(folder.resolve(FILE)));
+            this.file = folder == null
+                    ? null
+                    : Files.newBufferedWriter(OutputKind.DECIDED.claim(console, folder.resolve(FILE)));
         } catch (IOException e) {
             throw Recordings.unwritable("what is decided", folder, e, "--out");
         }

@@ -2,6 +2,7 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.verifier.Extract;
@@ -52,7 +53,8 @@ final class Scripts {
             whole.put("protocol", protocol);
             whole.put("obligations", manifest);
             Files.writeString(
-                    console.resolve(folder.resolve(protocol + "-manifest.json")), AnswerFormat.document(whole));
+                    OutputKind.MANIFEST.claim(console, folder.resolve(protocol + "-manifest.json")),
+                    AnswerFormat.document(whole));
         } catch (IOException e) {
             throw Recordings.unwritable("the scripts", folder, e, "--smt");
         }
@@ -89,7 +91,7 @@ final class Scripts {
             if (part instanceof Part.Script script) {
                 String name = form.formatted(files.size() + 1);
                 Path file = folder.resolve(name);
-                Files.writeString(console.resolve(file), script.text());
+                Files.writeString(OutputKind.SCRIPT.claim(console, file), script.text());
                 files.add(file.toString());
                 all.add(name);
             } else if (part instanceof Part.AnyOf choice) {

@@ -4,6 +4,7 @@ import dev.earshot.cli.attempts.AttemptFile;
 import dev.earshot.cli.console.BugReport;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.ReportingCommand;
 import dev.earshot.cli.console.Screen;
@@ -247,6 +248,10 @@ public final class VerifyCommand implements Command, ReportingCommand {
         if (lemmas.saves && (quick || noInfer || !claims.isEmpty())) {
             throw new InputException("--save-lemmas cannot be combined with --quick, --no-infer or --claim");
         }
+        if (lemmas.saves) {
+            protocols.forEach(it ->
+                    OutputKind.LEMMAS.claim(console, lemmas.folder(console).file(it)));
+        }
         try (AttemptFile file = attempts == null ? null : AttemptFile.create(console, attempts)) {
             traced = Optional.ofNullable(file);
             return verifyAndPrint(console, protocols);
@@ -286,10 +291,12 @@ public final class VerifyCommand implements Command, ReportingCommand {
     }
 
     @Override
-    public List<String> reportNames() {
-        Stream<Format> formats = format == null ? Stream.of(Format.values()) : Stream.of(format);
-        return Stream.concat(formats.map(Format::fileName), Stream.of(Decided.FILE))
-                .toList();
+    public Map<String, OutputKind> reportFiles() {
+        Map<String, OutputKind> files = new LinkedHashMap<>();
+        (format == null ? Stream.of(Format.values()) : Stream.of(format))
+                .forEach(each -> files.put(each.fileName(), OutputKind.REPORT));
+        files.put(Decided.FILE, OutputKind.DECIDED);
+        return files;
     }
 
     /** Present if the command only prints the summary of one algorithm of the user. */
@@ -416,7 +423,7 @@ public final class VerifyCommand implements Command, ReportingCommand {
                         protocol.name() + "-contradicted-" + Scripts.plain(each.obligation()) + "-" + ++part + ".smt2");
                 try {
                     Files.createDirectories(console.resolve(place));
-                    Files.writeString(console.resolve(file), script);
+                    Files.writeString(OutputKind.SCRIPT.claim(console, file), script);
                 } catch (IOException e) {
                     throw Recordings.unwritable("what the second solver contradicts", file, e, "--out");
                 }
@@ -512,7 +519,7 @@ public final class VerifyCommand implements Command, ReportingCommand {
         if (folder != null) {
             Path file = folder.resolve(format.fileName());
             try {
-                reports.write(format, console.resolve(file));
+                reports.write(format, OutputKind.REPORT.claim(console, file));
             } catch (IOException e) {
                 throw Recordings.unwritable("the report", file, e, "--out");
             }

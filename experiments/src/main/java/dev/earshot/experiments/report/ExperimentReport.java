@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The report of an experiment as files. */
 public final class ExperimentReport {
@@ -31,8 +33,9 @@ public final class ExperimentReport {
      * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV.
      *
      * @param environment further information, shown unchanged
+     * @param claim is given each file of a plot before any is replaced or deleted, and throws to keep it
      */
-    public static void write(Summary summary, Path folder, Map<String, String> environment) {
+    public static void write(Summary summary, Path folder, Map<String, String> environment, Consumer<Path> claim) {
         Map<String, Plot> plots = ArgumentPlots.of(summary);
         plots.putAll(TimeSeriesPlots.of(summary));
         plots.putAll(Plots.of(summary));
@@ -40,7 +43,10 @@ public final class ExperimentReport {
         try {
             Optional<RunPicture> picture = RunPicture.of(summary, folder.resolve(PAGE));
             Path pictures = Files.createDirectories(folder.resolve("plots"));
-            OutdatedPlots.delete(folder);
+            Stream.concat(plots.keySet().stream(), Stream.of("main"))
+                    .flatMap(name -> OutdatedPlots.files(pictures, name))
+                    .forEach(claim);
+            OutdatedPlots.delete(folder, claim);
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
                 save(plot.getValue(), pictures, plot.getKey());
             }

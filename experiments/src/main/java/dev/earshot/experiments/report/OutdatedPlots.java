@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,16 +17,28 @@ import org.jspecify.annotations.NullMarked;
 public final class OutdatedPlots {
     private OutdatedPlots() {}
 
-    /** Deletes the plots of the report in this folder, if it has one. */
-    public static void delete(Path folder) throws IOException {
+    /**
+     * Deletes the plots of the report in this folder, if it has one.
+     *
+     * @param claim is given each file before any is deleted, and throws to keep it
+     */
+    public static void delete(Path folder, Consumer<Path> claim) throws IOException {
         Path page = folder.resolve("report.html");
         if (!Files.isRegularFile(page)) {
             return;
         }
         Path plots = folder.resolve("plots");
-        for (String name : PlotFigure.namesIn(new String(Files.readAllBytes(page), StandardCharsets.UTF_8))) {
-            Files.deleteIfExists(plots.resolve(name + ".svg"));
-            Files.deleteIfExists(plots.resolve(name + ".csv"));
+        List<Path> files = PlotFigure.namesIn(new String(Files.readAllBytes(page), StandardCharsets.UTF_8)).stream()
+                .flatMap(name -> files(plots, name))
+                .toList();
+        files.forEach(claim);
+        for (Path file : files) {
+            Files.deleteIfExists(file);
         }
+    }
+
+    /** The picture and the points of a plot. */
+    static Stream<Path> files(Path plots, String name) {
+        return Stream.of(plots.resolve(name + ".svg"), plots.resolve(name + ".csv"));
     }
 }

@@ -27,8 +27,13 @@ public final class AtomicFile {
         replace(file, lines.map(line -> line + "\n"));
     }
 
+    /** Where a file is written before it gets its name. No user has a file there. */
+    static Path draft(Path file) {
+        return file.resolveSibling(".earshot-draft-" + file.getFileName());
+    }
+
     private static void replace(Path file, Stream<String> parts) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
+        Path fresh = draft(file);
         try (FileChannel channel = FileChannel.open(
                 fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);

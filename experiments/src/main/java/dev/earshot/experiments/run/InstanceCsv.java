@@ -87,7 +87,7 @@ public final class InstanceCsv {
      * @return the number of real-time runs that were made without rows
      */
     public static int write(Experiment experiment, List<Run> runs, Path folder, ExperimentRunner.Progress progress) {
-        Path fresh = folder.resolve(FILE + ".new");
+        Path fresh = AtomicFile.draft(folder.resolve(FILE));
         int missing = 0;
         try {
             try (Writer out = Files.newBufferedWriter(fresh)) {

@@ -79,6 +79,11 @@ public final class Origin {
         return Files.exists(folder.resolve(ResultFolder.IDENTITY));
     }
 
+    /** The name of the study in the folder; empty if it has none. */
+    public static Optional<String> name(Path folder) {
+        return value(lines(folder), "experiment");
+    }
+
     /** Whether the runs in the folder were made by the code of this Earshot. */
     public static boolean isOfThisEarshot(Path folder) {
         return value(lines(folder), CONTENT_OF + "Earshot").equals(Optional.of(earshot()));

@@ -53,7 +53,7 @@ class ExperimentReportTest {
         Experiment experiment = Toys.read(text);
         Summary summary =
                 Summary.of(experiment, ExperimentRunner.run(experiment, where, 2, (done, all, earlier) -> {}));
-        ExperimentReport.write(summary, where, Map.of("commit", "abc"));
+        ExperimentReport.write(summary, where, Map.of("commit", "abc"), file -> {});
         return summary;
     }
 
@@ -143,7 +143,7 @@ class ExperimentReportTest {
                 runs.add(new Run(setting, i, i, measured));
             }
         }
-        ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of());
+        ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of(), file -> {});
         return Files.readString(folder.resolve("report.html")).replace("</td><td>", " | ");
     }
 

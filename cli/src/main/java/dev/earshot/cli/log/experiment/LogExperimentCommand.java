@@ -2,6 +2,7 @@ package dev.earshot.cli.log.experiment;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Table;
@@ -133,6 +134,7 @@ public final class LogExperimentCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         checkOptions(console);
+        Optional.ofNullable(csv).ifPresent(file -> OutputKind.LOG_RUNS.claim(console, file));
         ClassPath classes = classPath.including(console, names).get(console);
         Map<String, SlotProtocol> protocols = protocols(classes);
         LogExperimentSettings conditions = conditions(console, classes);
@@ -162,7 +164,7 @@ public final class LogExperimentCommand implements Command {
         Screen.print(console, "\n" + Table.of(paths));
         if (csv != null) {
             try {
-                Files.writeString(console.resolve(csv), results.csv());
+                Files.writeString(OutputKind.LOG_RUNS.claim(console, csv), results.csv());
             } catch (IOException e) {
                 throw new InputException("cannot write --csv " + csv + ": " + e.getMessage(), e);
             }
