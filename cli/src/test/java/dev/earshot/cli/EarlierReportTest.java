@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A command that fails removes the report that it would have written, and no other file. */
 @NullMarked
 class EarlierReportTest {
+    private static final String REPORT = "RESULT proved=8 refuted=0 unknown=0\n";
+    private static final String OBLIGATION = "{\"protocol\":\"Vote\",\"claim\":\"agreement\",\"good\":true}\n";
     private static final List<String> FILES = List.of(
             "earshot.txt",
             "earshot.json",
@@ -41,7 +43,7 @@ class EarlierReportTest {
     void leaveEarlierFiles() throws IOException {
         Files.createDirectories(folder.resolve("r"));
         for (String name : FILES) {
-            Files.writeString(folder.resolve("r").resolve(name), "all proved");
+            Files.writeString(folder.resolve("r").resolve(name), name.equals("decided.jsonl") ? OBLIGATION : REPORT);
         }
         Files.writeString(folder.resolve("Broken.java"), "class Broken {");
     }

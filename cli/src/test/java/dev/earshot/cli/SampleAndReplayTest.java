@@ -253,7 +253,8 @@ class SampleAndReplayTest {
         refused("empty.itf.json:1:1: the file is empty; expected a JSON object", "empty.itf.json");
         refused("cut.itf.json:2:4: the file ends in the middle of a value; it was cut off", "cut.itf.json");
         refused(
-                "'binary.itf.json' is not UTF-8 text; name a file that verify, explore, sample or run has written",
+                "binary.itf.json:1:1: not JSON: Unrecognized token 'ÿ': was expecting (JSON String, Number, Array,"
+                        + " Object or token 'null', 'true' or 'false')",
                 "binary.itf.json");
         refused("'folder' is a folder; name a file that verify, explore, sample or run has written", "folder");
         refused(

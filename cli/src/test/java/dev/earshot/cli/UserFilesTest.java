@@ -56,7 +56,7 @@ class UserFilesTest {
             explore OneThirdRule --n 2 --out o --format html        :: o/explored.html
             show OneThirdRule --smt o                               :: o/OneThirdRule-manifest.json
             simulate OneThirdRule --n 3 --record r.json             :: r.json
-            sample OneThirdRule --n 3 --rounds 9 --shard 0/2 --out o :: o/sample-0-of-2.shard
+            sample OneThirdRule --n 3 --rounds 9 --shard 0/2 --out o :: o/shards/sample-0-of-2.shard
             replay run.json --picture p.svg                         :: p.svg
             replay run.json --page p.html                           :: p.html
             replay run.json --save s.json                           :: s.json
@@ -107,8 +107,8 @@ class UserFilesTest {
 
     @Test
     void a_counterexample_takes_another_name_than_a_file_of_the_user() throws IOException {
-        String line = "sample QuorumVote.java --n 4 -P quorum=2 --out o";
-        Files.copy(Path.of("../docs/tutorial/tutorial/QuorumVote.java"), folder.resolve("QuorumVote.java"));
+        String line = "sample MajorityVote.java --n 3 --out o";
+        Files.copy(Path.of("../docs/tutorial/tutorial/MajorityVote.java"), folder.resolve("MajorityVote.java"));
         assertThat(run(line).exit()).isEqualTo(1);
         Path file = mine("o/" + names("o").get(0));
 

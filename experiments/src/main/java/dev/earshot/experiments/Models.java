@@ -8,7 +8,7 @@ import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
-import dev.earshot.runtime.notation.UnnamedParametersException;
+import dev.earshot.runtime.notation.UnboundLabelException;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
@@ -205,9 +205,10 @@ public final class Models {
             loaded.accept(hashes.computeIfAbsent(own.type(), Models::hashed));
             return Optional.of(own);
         } catch (IllegalArgumentException e) {
-            boolean isAbsent =
-                    e.getCause() instanceof ClassNotFoundException || e instanceof UnnamedParametersException;
-            if (files.rules != DelayFileRules.UNPARSED || !isAbsent) {
+            if (files.rules == DelayFileRules.UNPARSED && e instanceof UnboundLabelException unbound) {
+                loaded.accept(hashes.computeIfAbsent(unbound.type(), Models::hashed));
+                return Optional.empty();
+            } else if (files.rules != DelayFileRules.UNPARSED || !(e.getCause() instanceof ClassNotFoundException)) {
                 throw e;
             }
             loaded.accept(LoadedContent.ABSENT);

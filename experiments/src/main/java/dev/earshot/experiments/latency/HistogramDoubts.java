@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 final class HistogramDoubts {
     private static final Pattern COMPLEMENT = Pattern.compile("\\b(ccdf|1 cdf|survival|exceedance)\\b");
 
-    /** Any two numbers are sorted. */
-    private static final int TELLING_ROWS = 3;
+    /** Any two numbers are sorted, and so is a trace with one step. */
+    private static final int TELLING_VALUES = 3;
 
     private HistogramDoubts() {}
 
@@ -37,7 +37,7 @@ final class HistogramDoubts {
         } else if (order.isSorted() && !unexplained.isEmpty()) {
             options.doubt("the delays are sorted beside " + named(columns, unexplained) + remedy);
         } else if (order.isSorted()
-                && order.count() >= TELLING_ROWS
+                && order.count() >= TELLING_VALUES
                 && !options.isMatrix()
                 && options.column().isEmpty()
                 && !chooser.namesDurations(delays)) {

@@ -13,10 +13,11 @@ final class SortOrder {
     void add(double value) {
         rises |= value > last;
         falls |= value < last;
+        count += value == last ? 0 : 1;
         last = value;
-        count++;
     }
 
+    /** How many different numbers a sorted series has. */
     long count() {
         return count;
     }

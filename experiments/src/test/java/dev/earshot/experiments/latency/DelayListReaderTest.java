@@ -34,7 +34,7 @@ class DelayListReaderTest {
             12,1700000001.5¶17,1700000005.5                    :: ms, weights none :: 12 17
             7,1¶5,2¶7,3¶5,4¶7,5¶5,6¶7,7¶5,8¶7,9¶5,10           :: ms :: 5 7
             120¶12.125¶99                                      :: ms :: 12.125 99 120
-            ms,retries¶10,0¶20,4¶30,1                          :: ms :: 10 20 30
+            ms,retries¶10,0¶20,4¶30,1                          :: ms, weights none :: 10 20 30
             h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 3
             0,3¶0,6¶0,25                                       :: ms :: 0.25 0.3 0.6
             12,5¶13¶14,25                                      :: ms, weights none :: 12.5 13 14.25

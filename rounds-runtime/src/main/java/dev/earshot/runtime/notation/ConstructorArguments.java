@@ -82,7 +82,8 @@ final class ConstructorArguments {
             if (place < 0) {
                 others.add(text);
             } else if (named.put(place, labelled.group(3)) != null) {
-                throw new IllegalArgumentException(
+                throw new UnboundLabelException(
+                        constructor.getDeclaringClass(),
                         labelled.group(1) + " is given twice; the arguments are " + signature(constructor));
             }
         }
@@ -100,10 +101,15 @@ final class ConstructorArguments {
                 || (parameter.getType() == String.class && labelled.group(2).isBlank())) {
             return text;
         } else if (!names(constructor).isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new UnboundLabelException(
+                    constructor.getDeclaringClass(),
                     "no parameter is named " + labelled.group(1) + "; the arguments are " + signature(constructor));
         } else if (written(constructor).size() > 1) {
-            throw new UnnamedParametersException(constructor.getDeclaringClass(), labelled.group(1));
+            throw new UnboundLabelException(
+                    constructor.getDeclaringClass(),
+                    constructor.getName()
+                            + " was compiled without the names of its parameters, so '" + labelled.group(1)
+                            + "' may be any of them; leave the labels out, or compile it with javac -g");
         }
         return labelled.group(3);
     }

@@ -102,6 +102,10 @@ public final class UserClass<T> {
         List<Constructor<?>> fitting = counted.stream()
                 .filter(each -> counted.size() == 1 || fits(each, arguments))
                 .toList();
+        if (fitting.isEmpty() && !counted.isEmpty()) {
+            // a wrong label says more than that nothing fits
+            ConstructorArguments.bound(counted.get(0), arguments);
+        }
         if (fitting.stream().map(ConstructorArguments::signature).distinct().count() != 1) {
             throw new IllegalArgumentException(
                     "the arguments fit " + (fitting.isEmpty() ? "no constructor" : "several constructors") + " of "
@@ -118,8 +122,6 @@ public final class UserClass<T> {
         try {
             ConstructorArguments.values(constructor, ConstructorArguments.bound(constructor, arguments));
             return true;
-        } catch (UnnamedParametersException e) {
-            throw e;
         } catch (IllegalArgumentException e) {
             return false;
         }
