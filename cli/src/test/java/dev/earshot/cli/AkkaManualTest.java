@@ -16,7 +16,6 @@ import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Group;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.node.Decision;
-import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
@@ -55,7 +54,6 @@ class AkkaManualTest {
         var behavior = MemberBehavior.of(LastVoting<String>::new)
                 .values(String.class)
                 .sharingProposals()
-                .readQuorum(ReadQuorum.MAJORITY)
                 .create("orders", 3, process);
         var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30), 0.2);
         ActorRef<Command<String, String>> member =

@@ -82,13 +82,16 @@ class AkkaProjectTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"LastVoting, MAJORITY", "UniformVoting, ALL"})
-    void the_application_reads_by_a_majority_only_if_that_is_proved_right(String original, String quorum) {
-        Ran.in(folder, "new", ".", "--akka", "--from", original);
+    @CsvSource({"LastVoting", "OneThirdRule", "UniformVoting"})
+    void the_application_reads_by_a_claim_that_its_build_proves_and_not_by_a_setting(String original) {
+        Ran.in(folder, "new", ".", "--akka", "--from", original, "--name", "Mine");
 
+        assertThat(folder.resolve("src/main/java/org/example/Mine.java"))
+                .content()
+                .contains("spec.decidesByMajority();");
         assertThat(folder.resolve("src/main/java/org/example/Seats.java"))
                 .content()
-                .contains(".readQuorum(ReadQuorum." + quorum + ")");
+                .doesNotContain("readQuorum");
     }
 
     @Tag("medium")

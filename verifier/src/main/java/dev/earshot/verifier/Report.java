@@ -129,7 +129,7 @@ public record Report(
      * One claim with the obligations that together establish it.
      *
      * @param kind what is claimed, as in {@code invariant}, {@code property}, {@code step}, {@code reachable},
-     *     {@code termination}, {@code assumption}, {@code definedness}
+     *     {@code termination}, {@code majority}, {@code assumption}, {@code definedness}
      * @param scope all that the verdict takes to be true without proof
      * @param diagnosis why the claim is unknown or not inductive; the next step is the hint of its verdict
      */

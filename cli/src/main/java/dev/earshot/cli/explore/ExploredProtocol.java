@@ -32,6 +32,7 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
         if (options().claims().contains(Violation.DEFINEDNESS)) {
             account.allowNoClaims();
         }
+        account.leaveMajorityToVerifier();
         record(account);
         return account;
     }

@@ -122,6 +122,9 @@ record ExploredRuns(
         List<String> notes = new ArrayList<>();
         valuesNeeded.note(options.values()).ifPresent(notes::add);
         ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
+        ClaimMessages.uncheckedMajority(protocol.spec())
+                .filter(any -> options.claims().isEmpty())
+                .ifPresent(notes::add);
         return ReportNotes.of(summary().notes()).and(notes);
     }
 

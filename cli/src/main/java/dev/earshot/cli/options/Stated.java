@@ -3,7 +3,9 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +15,29 @@ public final class Stated {
     private Stated() {}
 
     /**
-     * Requires that the protocol has claims or terminations of these names.
+     * Requires that the protocol has claims of these names, of any kind.
+     *
+     * @param option by which they were given
+     * @throws InputException if it has not
+     */
+    public static void requireVerifiable(List<String> wanted, String option, Protocol<?> protocol) {
+        List<String> known = ClaimStatusTable.of(protocol.spec()).entries().stream()
+                .map(ClaimStatusTable.Entry::name)
+                .toList();
+        require(wanted, option, "claim", known, protocol);
+    }
+
+    /**
+     * Requires that the protocol has claims or terminations of these names, which a search can check.
      *
      * @param option by which they were given
      * @throws InputException if it has not
      */
     public static void requireClaims(List<String> wanted, String option, Protocol<?> protocol) {
+        if (protocol.spec().claimsMajority() && wanted.contains(MajorityClaim.NAME)) {
+            throw new InputException(
+                    option + ": only verify checks \"" + MajorityClaim.NAME + "\"; run verify with it");
+        }
         List<String> known = new ArrayList<>();
         protocol.spec().claims().stream().map(Claim::name).forEach(known::add);
         protocol.spec().terminations().stream().map(GoodPhases::name).forEach(known::add);

@@ -47,10 +47,8 @@ final class AkkaProjectFiles {
                 && entry.defaults(N).isEmpty();
     }
 
-    private static String source(String name, String packageName, String protocol, Entry original) {
-        String quorum = CatalogueReadQuorums.of(original).name();
-        return ProjectTemplates.filled(
-                "akka/" + name + ".java", Map.of("package", packageName, "protocol", protocol, "quorum", quorum));
+    private static String source(String name, String packageName, String protocol) {
+        return ProjectTemplates.filled("akka/" + name + ".java", Map.of("package", packageName, "protocol", protocol));
     }
 
     /** Adds its files to those of the project. */
@@ -59,11 +57,7 @@ final class AkkaProjectFiles {
         for (String name : CLASSES) {
             files.put(
                     names.file(name.endsWith("Test") ? "test" : "main", name),
-                    source(
-                            name,
-                            names.packageName(),
-                            names.className(),
-                            starter.original().orElseThrow()));
+                    source(name, names.packageName(), names.className()));
         }
         for (String resource : List.of("application.conf", "logback.xml")) {
             files.put("src/main/resources/" + resource, ProjectTemplates.text("akka/" + resource));

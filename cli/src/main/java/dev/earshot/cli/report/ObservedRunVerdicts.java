@@ -1,5 +1,6 @@
 package dev.earshot.cli.report;
 
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.account.ClaimMessages;
@@ -31,7 +32,8 @@ public final class ObservedRunVerdicts {
     public ObservedRunVerdicts(Protocol<?> protocol, Map<String, Long> held) {
         this.protocol = protocol;
         this.account = ClaimStatusTable.of(protocol.spec());
-        for (ClaimStatusTable.Entry claim : account.entries()) {
+        account.leaveMajorityToVerifier();
+        for (ClaimStatusTable.Entry claim : account.entries(ClaimStatus.NOT_CHECKED)) {
             if (!claim.kind().isSafety()) {
                 account.record(
                         claim.name(),
@@ -124,9 +126,17 @@ public final class ObservedRunVerdicts {
                 .map(ClaimStatusTable.Entry::kind)
                 .filter(kind -> !kind.isSafety())
                 .distinct()
-                .map(kind ->
-                        kind == Kind.REACHABLE ? "reachable claims" : "termination, unless its good rounds occurred")
+                .map(ObservedRunVerdicts::unchecked)
                 .collect(Collectors.joining("; "));
         return kinds.isEmpty() ? "" : "  not checked: " + kinds + "\n";
+    }
+
+    private static String unchecked(Kind kind) {
+        return switch (kind) {
+            case REACHABLE -> "reachable claims";
+            case TERMINATION -> "termination, unless its good rounds occurred";
+            case MAJORITY -> MajorityClaim.NAME;
+            case INVARIANT, PROPERTY, STEP -> throw new AssertionError("every run checks a claim of the kind " + kind);
+        };
     }
 }

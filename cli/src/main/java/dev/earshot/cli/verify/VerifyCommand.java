@@ -336,7 +336,7 @@ public final class VerifyCommand implements Command, ReportingCommand {
         List<String> stated = claims.stream()
                 .filter(claim -> !ClaimAccounting.isDefinedness(claim))
                 .toList();
-        protocols.forEach(protocol -> Stated.requireClaims(stated, "--claim", protocol));
+        protocols.forEach(protocol -> Stated.requireVerifiable(stated, "--claim", protocol));
         return protocols;
     }
 

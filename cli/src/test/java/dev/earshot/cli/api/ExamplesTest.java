@@ -340,7 +340,7 @@ class ExamplesTest {
             String decided = member.propose(1, "a").toCompletableFuture().join();
             System.out.println(decided);
         }
-        var builder = Member.of(LastVoting<String>::new).values(String.class).readQuorum(ReadQuorum.MAJORITY);
+        var builder = Member.of(LastVoting<String>::new).values(String.class).readQuorum(ReadQuorum.ALL);
         try (Member<String, String> member = builder.join(group, "p0")) {
             assertThat(member.propose(1, "b").toCompletableFuture().join()).isEqualTo("a");
             List<String> inputs = List.of("c");

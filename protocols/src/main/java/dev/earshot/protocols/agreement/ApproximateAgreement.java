@@ -95,6 +95,7 @@ public final class ApproximateAgreement extends DecidingProcess<Integer, Integer
             spec.termination("all decide in the last round")
                     .from("the spread is 2", g -> g.forAll(p -> p.spread == 2))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -95,6 +95,7 @@ public class Ate<V extends Comparable<V>> extends DecidingProcess<V, V> {
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when("each hears of more than E", g -> g.forAll(p -> g.heardCount(p) > p.E))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

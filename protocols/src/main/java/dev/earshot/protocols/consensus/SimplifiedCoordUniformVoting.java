@@ -110,6 +110,7 @@ public final class SimplifiedCoordUniformVoting<V> extends CoordinatedProcess<V,
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -104,6 +104,7 @@ public final class UniformVoting<V extends Comparable<V>> extends DecidingProces
                     .then("all still hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
                     .then("all have decided", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 }

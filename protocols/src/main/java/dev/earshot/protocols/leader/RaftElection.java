@@ -163,6 +163,7 @@ public final class RaftElection extends DecidingProcess<Boolean, RaftElection.Le
                     .then("it leads", g -> g.forAll(p -> g.at(p.vote).leads()))
                     .when(PerRound.coordinatorHeardByAll(p -> p.vote))
                     .then("all know a leader", Consensus.allDecided());
+            spec.decidesByMajority();
         }
     }
 

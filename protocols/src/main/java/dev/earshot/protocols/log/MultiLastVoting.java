@@ -206,6 +206,7 @@ public final class MultiLastVoting<V> extends CoordinatedProcess<V, V> {
                     .then("all have adopted the next", g -> g.forAll(p -> p.ts == g.phase() + 1 && isNext(p, p.x)))
                     .when(PerRound.majority())
                     .then("all have learned the next", g -> g.forAll(this::hasLearned));
+            spec.decidesByMajority();
         }
 
         private boolean isLatest(Global<MultiLastVoting<V>> g, Decree<V> decree) {

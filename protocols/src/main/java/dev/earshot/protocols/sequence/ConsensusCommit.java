@@ -81,6 +81,7 @@ public final class ConsensusCommit extends Sequence<Boolean, Boolean, ConsensusC
             spec.reachable("one decides before another", Consensus.someDecided());
             Sequence.termination(spec, "all decide in a good phase", Consensus.allDecided());
             spec.allowTelling("an abort needs a no or a missed vote");
+            spec.decidesByMajority();
         }
     }
 }

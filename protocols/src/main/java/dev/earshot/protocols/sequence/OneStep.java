@@ -114,6 +114,7 @@ public abstract class OneStep<V, C extends RoundProcess<V, V>> extends Sequence<
             spec.reachable("one decides before another", Consensus.someDecided());
             Sequence.termination(spec, "all decide in a good phase", Consensus.allDecided());
             spec.allowTelling();
+            spec.decidesByMajority();
         }
     }
 }

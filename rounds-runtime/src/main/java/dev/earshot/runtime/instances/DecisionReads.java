@@ -3,9 +3,7 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.instances.InstanceLookups.Findings;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * Reads the result of an instance without taking part in it. A member that has none asks its peers. Silence
@@ -15,8 +13,7 @@ import java.util.function.LongConsumer;
 public final class DecisionReads {
     private final int n;
     private final boolean tells;
-    private final BooleanSupplier needsMajority;
-    private final LongConsumer settledByMajority;
+    private final boolean needsMajority;
     private final InstanceLookups lookups;
     private final GroupHistories histories;
     private final PeerPort port;
@@ -24,19 +21,16 @@ public final class DecisionReads {
     /**
      * @param tells whether the result of one process stands for all
      * @param needsMajority false if fewer than half of the members may decide an instance
-     * @param settledByMajority gets each instance that reads as empty without the answers of all members
      */
     public DecisionReads(
             int n,
             boolean tells,
-            BooleanSupplier needsMajority,
-            LongConsumer settledByMajority,
+            boolean needsMajority,
             InstanceLookups lookups,
             GroupHistories histories,
             PeerPort port) {
         this.n = n;
         this.needsMajority = needsMajority;
-        this.settledByMajority = settledByMajority;
         this.tells = tells;
         this.lookups = lookups;
         this.histories = histories;
@@ -81,9 +75,6 @@ public final class DecisionReads {
         if (isGone(own.kind(), found)) {
             return InstanceState.of(Kind.GONE);
         }
-        if (!haveAllAnswered(found)) {
-            settledByMajority.accept(name.instance());
-        }
         return own;
     }
 
@@ -95,7 +86,7 @@ public final class DecisionReads {
             return !tells || lookups.owingAnswers(found).isEmpty();
         }
         int unused = found.count(Kind.UNUSED) + (own == Kind.UNUSED ? 1 : 0);
-        return haveAllAnswered(found) || (2 * unused > n && needsMajority.getAsBoolean());
+        return haveAllAnswered(found) || (2 * unused > n && needsMajority);
     }
 
     private static boolean isGone(Kind own, Findings found) {

@@ -1,7 +1,6 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.identity.MinorityRuns;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
@@ -31,7 +30,6 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
 
     private final Class<?> values;
     private @Nullable JournalCodecs codecs;
-    private @Nullable Boolean minorityMayDecide;
 
     /**
      * For this many groups of the same n members.
@@ -71,7 +69,7 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         return new GroupDefinition<>(this, highest, readQuorum);
     }
 
-    /** A copy for members with this setting; with null, they guess. */
+    /** A copy for members with this setting; with null, the claims of the algorithm decide. */
     public GroupDefinition<P> withReadQuorum(@Nullable ReadQuorum quorum) {
         return new GroupDefinition<>(this, version, quorum);
     }
@@ -84,12 +82,9 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         return codecs;
     }
 
-    /** Found out on demand, since only a read beside a silent peer needs it, and only without a read quorum. */
-    boolean minorityMayDecide() {
-        if (minorityMayDecide == null) {
-            minorityMayDecide = MinorityRuns.mayDecide(protocol, n);
-        }
-        return minorityMayDecide;
+    /** Whether an instance that a majority has not started is taken to have no result, by reads and by catching up. */
+    boolean decidesByMajority() {
+        return readQuorum == null ? protocol.spec().claimsMajority() : readQuorum == ReadQuorum.MAJORITY;
     }
 
     /** The binary form of frames, requests and replies. */

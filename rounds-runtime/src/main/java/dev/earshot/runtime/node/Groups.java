@@ -30,7 +30,6 @@ import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -128,8 +127,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         // catching up and reading take the word of one peer
         this.tells = context.tells() && !blueprint.protocol.isAltered();
-        boolean needsMajority = blueprint.protocol.spec().agreesOnOutput()
-                && blueprint.protocol.spec().synchrony() != Spec.Synchrony.SYNCHRONOUS;
+        boolean needsMajority = blueprint.decidesByMajority();
         this.histories = new GroupHistories(
                 this::machine,
                 share(count, settings.results()),
@@ -138,9 +136,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             histories.learnMissed();
         }
         this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
-        var majority = new MajorityReads(blueprint, needsMajority, notices::warn);
-        this.reads = new DecisionReads(
-                context.n(), tells, majority::areAllowed, majority::settled, lookups, histories, this);
+        this.reads = new DecisionReads(context.n(), tells, needsMajority, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();

@@ -56,7 +56,7 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Sets who must have answered before a {@linkplain Member#read(long) read} is empty. By default the member guesses, as
+     * Sets who must have answered before a {@linkplain Member#read(long) read} is empty. By default the claims decide, as
      * {@link ReadQuorum} describes.
      *
      * @since 0.9.0

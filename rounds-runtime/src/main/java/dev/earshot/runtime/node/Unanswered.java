@@ -17,6 +17,7 @@ public final class Unanswered {
     /** It has the type of an overload, since the caller's remedy is the same. */
     public static RejectedExecutionException failure(long instance) {
         return new RejectedExecutionException("too few members have answered to tell whether instance " + instance
-                + " is decided; try again, here or at another member");
+                + " is decided; try again, here or at another member; by default all members must answer, unless the"
+                + " algorithm states spec.decidesByMajority()");
     }
 }

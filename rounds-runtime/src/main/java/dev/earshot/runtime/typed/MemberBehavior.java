@@ -161,7 +161,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Sets who must have answered before a {@linkplain Read read} is empty. By default the member guesses, as
+     * Sets who must have answered before a {@linkplain Read read} is empty. By default the claims decide, as
      * {@link ReadQuorum} describes.
      *
      * @since 0.9.0

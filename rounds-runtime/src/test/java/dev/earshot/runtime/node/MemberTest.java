@@ -641,6 +641,7 @@ class MemberTest {
         assertThatThrownBy(() -> get(members.get(0).read(2)))
                 .isInstanceOf(RejectedExecutionException.class)
                 .hasMessage("too few members have answered to tell whether instance 2 is decided; try again, here or at"
-                        + " another member");
+                        + " another member; by default all members must answer, unless the algorithm states"
+                        + " spec.decidesByMajority()");
     }
 }

@@ -10,6 +10,7 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReadQuorumTest {
     private final ScriptedGroup group = new ScriptedGroup();
 
-    /** A process aborts alone on an amount that is larger than all sampled inputs. */
+    /** A process aborts alone on a large amount. */
     static final class Approval extends DecidingProcess<Integer, Boolean> {
         boolean agrees;
 
@@ -67,12 +68,6 @@ class ReadQuorumTest {
         group.run(3000);
     }
 
-    private List<String> warnings() {
-        return group.notices.stream()
-                .filter(line -> line.contains("reads instance"))
-                .toList();
-    }
-
     private Kind readAtP1(long instance) {
         List<InstanceState> states = new ArrayList<>();
         group.get(1).begin();
@@ -84,8 +79,8 @@ class ReadQuorumTest {
     }
 
     @Test
-    void with_all_a_decision_of_a_silent_minority_is_not_denied() {
-        start(ReadQuorum.ALL);
+    void by_default_a_decision_of_a_silent_minority_is_not_denied() {
+        start(null);
         List<Reply> alone = group.propose(0, 0, 1, 5000);
         group.run(500);
         assertThat(readAtP1(2)).isEqualTo(Kind.UNUSED);
@@ -97,12 +92,11 @@ class ReadQuorumTest {
     }
 
     @Test
-    void a_stated_majority_settles_a_read_without_a_guess_or_a_warning() {
+    void a_stated_majority_settles_a_read_without_the_claim() {
         start(ReadQuorum.MAJORITY, Protocol.of(Approval::new, spec -> {}));
         crashP0();
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -115,31 +109,24 @@ class ReadQuorumTest {
     }
 
     @Test
-    void without_the_setting_the_first_empty_answer_that_rests_on_the_guess_warns() {
-        start(null);
+    void with_the_claim_a_majority_settles_a_read() {
+        start(null, Protocol.of(Approval::new, Spec::decidesByMajority));
         crashP0();
 
-        assertThat(List.of(readAtP1(1), readAtP1(2))).containsOnly(Kind.UNUSED);
-        assertThat(warnings())
-                .containsExactly("p1 reads instance 1 as empty although not all members have answered; it only guesses"
-                        + " that no minority of Approval can decide alone; give its builder readQuorum(ReadQuorum.ALL),"
-                        + " or ReadQuorum.MAJORITY if every decision needs a majority");
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
     }
 
     @Test
-    void neither_an_answer_of_all_members_nor_a_failure_warns() {
-        start(null);
-        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
-
+    void with_the_claim_a_minority_settles_no_read() {
+        start(null, Protocol.of(Approval::new, Spec::decidesByMajority));
         group.crash(0, 2);
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void without_the_setting_all_must_answer_unless_agreement_is_claimed() {
-        start(null, Protocol.of(Approval::new, spec -> {}));
+    void a_stated_quorum_of_all_overrides_the_claim() {
+        start(ReadQuorum.ALL, Protocol.of(Approval::new, Spec::decidesByMajority));
         crashP0();
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);

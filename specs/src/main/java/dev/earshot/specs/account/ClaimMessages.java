@@ -1,5 +1,6 @@
 package dev.earshot.specs.account;
 
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
@@ -39,6 +40,11 @@ public final class ClaimMessages {
     public static Optional<String> uncheckedEnforcement(Spec<?> spec) {
         return spec.enforced()
                 .map(it -> "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions");
+    }
+
+    /** The line of a search on {@link Spec#decidesByMajority}, if that is claimed. */
+    public static Optional<String> uncheckedMajority(Spec<?> spec) {
+        return spec.majorityClaim().map(any -> "not checked: \"" + MajorityClaim.NAME + "\", which needs verify");
     }
 
     /** The claims with the rounds that they are limited to, as in {@code agreement, locked (after Vote)}. */

@@ -1,6 +1,7 @@
 package dev.earshot.specs.account;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,11 +24,13 @@ public final class ClaimStatusTable {
         PROPERTY,
         STEP,
         REACHABLE,
-        TERMINATION;
+        TERMINATION,
+        /** {@link Spec#decidesByMajority}. */
+        MAJORITY;
 
         /** Whether a state or a step of any run can refute it. */
         public boolean isSafety() {
-            return this != REACHABLE && this != TERMINATION;
+            return this != REACHABLE && this != TERMINATION && this != MAJORITY;
         }
 
         /** The name in reports, as in {@code invariant}. */
@@ -65,6 +68,7 @@ public final class ClaimStatusTable {
         ClaimStatusTable account = empty();
         spec.claims().forEach(claim -> account.add(claim.name(), kindOf(claim)));
         spec.terminations().forEach(account::addTermination);
+        spec.majorityClaim().ifPresent(any -> account.add(MajorityClaim.NAME, Kind.MAJORITY));
         return account;
     }
 
@@ -104,6 +108,13 @@ public final class ClaimStatusTable {
                 record(entry.name(), ClaimStatus.DESELECTED);
             }
         }
+    }
+
+    /** Records for a command other than {@code verify} that it cannot decide {@link Spec#decidesByMajority}. */
+    public void leaveMajorityToVerifier() {
+        entries().stream()
+                .filter(entry -> entry.kind() == Kind.MAJORITY)
+                .forEach(entry -> record(entry.name(), ClaimStatus.OUT_OF_SCOPE, "only verify checks it"));
     }
 
     /** Records what became of a claim, without a reason. */
@@ -146,7 +157,7 @@ public final class ClaimStatusTable {
         needsClaims = false;
     }
 
-    /** The claims in the order stated, terminations last. */
+    /** The claims in the order stated, then the terminations, then the claim of a majority. */
     public List<Entry> entries() {
         return List.copyOf(entries.values());
     }

@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -89,7 +90,7 @@ public record Trace(
     }
 
     private static <P extends RoundProcess<?, ?>> Trace execute(
-            Protocol<P> protocol, Schedule schedule, Predicate<String> watched, boolean mayBeTold) {
+            Protocol<P> protocol, Schedule schedule, Predicate<String> watched, boolean isOfOneClaim) {
         RecordedCoins coins = RecordedCoins.replayed(schedule.coins(), 0);
         Lockstep<P> run = schedule.start(protocol, coins);
         ClaimWatch<P> claims = new ClaimWatch<>(protocol, watched);
@@ -99,6 +100,12 @@ public record Trace(
         Optional<Spec.Constraint<P>> broken = Optional.empty();
         // the results of an observed run are noted when its outputs are checked
         boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
+        // the searches for other claims do not watch this one, and their runs must repeat
+        Optional<MinorityResultWatch<P>> minorities = protocol.spec()
+                .majorityClaim()
+                .filter(any -> isOfOneClaim && watched.test(MajorityClaim.NAME))
+                .filter(any -> !observed && schedule.start().isEmpty())
+                .map(claim -> new MinorityResultWatch<>(run, claim));
         int done = 0;
         try {
             while (true) {
@@ -107,20 +114,24 @@ public record Trace(
                 if (observed || watched.test(Violation.DEFINEDNESS)) {
                     run.checkOutputs();
                 }
-                violation = claims.check(run).or(() -> goodPhases.check(run));
+                violation = claims.check(run)
+                        .or(() -> goodPhases.check(run))
+                        .or(() -> minorities.flatMap(MinorityResultWatch::check));
                 if (violation.isEmpty() && schedule.start().isPresent() && done == 1) {
                     violation = goodPhases.checkAlone(run);
                 }
                 if (violation.isPresent() || done == schedule.rounds().size()) {
                     break;
                 }
-                run.step(schedule.rounds().get(done++));
+                HeardOfSets next = schedule.rounds().get(done++);
+                minorities.ifPresent(it -> it.precede(next));
+                run.step(next);
             }
             // a run without rounds has no place for the mark
             boolean isTelling =
                     observed || (schedule.rounds().isEmpty() && schedule.start().isEmpty());
             if (violation.isEmpty()
-                    && mayBeTold
+                    && isOfOneClaim
                     && isTelling
                     && protocol.telling().mightHappen()) {
                 violation = new ToldRunWatch<>(run, goodPhases, watched)

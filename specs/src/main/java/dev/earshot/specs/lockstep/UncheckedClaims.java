@@ -29,7 +29,8 @@ public final class UncheckedClaims {
      */
     public static void refuse(Protocol<?> protocol) {
         if (!protocol.spec().claims().isEmpty()
-                || !protocol.spec().terminations().isEmpty()) {
+                || !protocol.spec().terminations().isEmpty()
+                || protocol.spec().claimsMajority()) {
             problem(protocol).ifPresent(problem -> {
                 throw new ProtocolException(
                         "some claims of " + protocol.type().getSimpleName() + " would not be checked: " + problem);

@@ -107,6 +107,13 @@ public final class VerdictScopeBuilder {
         return new VerdictScope(all);
     }
 
+    /** The scope of {@code decidesByMajority}, which rests on no assumption and no condition on inputs. */
+    public VerdictScope ofMajority() {
+        return new VerdictScope(Stream.concat(everywhere().stream(), valueOrders().stream())
+                .filter(premise -> premise.kind() != Kind.GIVEN)
+                .toList());
+    }
+
     /** Whether one of these sequents takes an invariant to be true. */
     public boolean hasInvariants(List<Sequent> sequents) {
         return !among(hypotheses(sequents), premises.invariants()).isEmpty();

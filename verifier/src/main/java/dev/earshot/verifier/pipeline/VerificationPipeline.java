@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.OmittedRounds;
 import dev.earshot.specs.lockstep.Protocol;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * One verification, from the class files to the report. {@link #run} lists its stages.
@@ -152,15 +152,15 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 }
             }
             attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
+            List<Report.ClaimReport> claims = new ArrayList<>(model.leftOut());
+            claims.addAll(provisional.claims());
+            verdictOnMajority(attempt, output).ifPresent(claims::add);
 
             // 5. Complete the cross-checks, which have begun beside the proofs.
             CheckResults checked = checks.await(toCheck(attempt, provisional));
 
             // 6. Let PROVED through only if they allow it.
-            ProofGate.FinalVerdicts verdicts = ProofGate.admit(
-                    Stream.concat(model.leftOut().stream(), provisional.claims().stream())
-                            .toList(),
-                    checked);
+            ProofGate.FinalVerdicts verdicts = ProofGate.admit(claims, checked);
             if (!verdicts.areProofsWithheld()) {
                 setup.progress().admitted(verdicts.claims());
             }
@@ -168,6 +168,15 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         } catch (AssertionError error) {
             throw checks.causeOf(error);
         }
+    }
+
+    /** The claim of a part says nothing of its sequence, and so is not checked for it. */
+    private Optional<Report.ClaimReport> verdictOnMajority(ProofAttempt<P> attempt, List<OutputReading> output) {
+        return protocol.spec()
+                .majorityClaim()
+                .filter(any -> !isPart && (asked.isEmpty() || asked.contains(MajorityClaim.NAME)))
+                .map(claim -> new MajorityVerdict(attempt, claim)
+                        .derive(output.stream().findFirst(), certificates::put));
     }
 
     private List<TerminationDiagnosis> diagnosedTerminations(Admitted<P> admitted) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.variation;
 
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.heardof.ValueFaults;
@@ -173,6 +174,7 @@ public final class Lateness {
         protocol.spec().assumptions().forEach(it -> dropped.add(it.name()));
         protocol.spec().terminations().forEach(it -> dropped.add(it.name()));
         protocol.spec().enforced().ifPresent(it -> dropped.add(it.name()));
+        protocol.spec().majorityClaim().ifPresent(any -> dropped.add(MajorityClaim.NAME));
         protocol.spec().claims().stream()
                 .filter(it -> it.kind() == Claim.Kind.REACHABLE)
                 .forEach(it -> dropped.add(it.name()));

@@ -12,7 +12,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.earshot.runtime.node.Decision;
-import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
@@ -58,9 +57,6 @@ final class Seats {
         var behavior = algorithm
                 .values(String.class)
                 .sharingProposals()
-                // Who must answer before a seat is called free. ALL is right for every algorithm. MAJORITY also answers
-                // while a node is down, but is right only if nobody decides before some process has heard a majority.
-                .readQuorum(ReadQuorum.@quorum@)
                 .create("seats", n, process);
         var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30), 0.2);
         return Behaviors.setup(context -> {

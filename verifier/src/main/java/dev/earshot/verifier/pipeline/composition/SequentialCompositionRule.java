@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline.composition;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
@@ -110,6 +111,7 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
             return Optional.of("its code cannot be read on its own");
         }
         Set<String> optional = new HashSet<>();
+        alone.spec().majorityClaim().ifPresent(any -> optional.add(MajorityClaim.NAME));
         alone.spec().terminations().forEach(it -> optional.add(it.name()));
         alone.spec().claims().stream()
                 .filter(it -> it.kind() == Claim.Kind.REACHABLE)
