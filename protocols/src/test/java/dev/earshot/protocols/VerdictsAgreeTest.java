@@ -2,7 +2,6 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.Explorer;
@@ -76,7 +75,6 @@ class VerdictsAgreeTest {
         Set<String> stated = new LinkedHashSet<>();
         protocol.spec().claims().forEach(claim -> stated.add(claim.name()));
         protocol.spec().terminations().forEach(phases -> stated.add(phases.name()));
-        protocol.spec().majorityClaim().ifPresent(any -> stated.add(MajorityClaim.NAME));
         for (String line : Golden.lines("proofs/" + entry.name() + ".txt")) {
             Matcher verdict = VERDICT.matcher(line);
             if (verdict.matches() && stated.remove(verdict.group(3))) {
