@@ -33,7 +33,7 @@ final class AkkaProjectFiles {
         }
         String name = starter.names().className();
         if (CLASSES.stream()
-                .anyMatch(it -> new JavaSourceRenamer(source(it, starter.names().packageName(), "$", entry))
+                .anyMatch(it -> new JavaSourceRenamer(source(it, starter.names().packageName(), "$"))
                         .words()
                         .contains(name))) {
             throw new InputException("--name is '" + name
