@@ -8,7 +8,7 @@ import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.PartitionedRuns;
+import dev.earshot.verifier.counterexample.runs.PartitionedRuns;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.MajorityObligations;
 import dev.earshot.verifier.obligation.ProofObligation;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.counterexample;
+package dev.earshot.verifier.counterexample.runs;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.MajorityClaim;
