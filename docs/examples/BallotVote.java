@@ -111,6 +111,7 @@ public final class BallotVote extends CoordinatedProcess<Integer, Integer> {
             Consensus.claim(spec, p -> p.x);
             spec.reachable("one decides before another", Consensus.someDecided());
             spec.allowTelling("a majority locks each decision");
+            spec.decidesByMajority();
         }
     }
 }

@@ -62,6 +62,7 @@ public final class StreamVote extends DecidingProcess<Integer, Integer> {
             // endregion
             Consensus.claim(spec, p -> p.x);
             spec.reachable("one decides before another", Consensus.someDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -70,6 +70,7 @@ public final class WarmStart extends DecidingProcess<Integer, Integer> {
                     g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> p.decided(q.x)) > 2 * g.n()));
             Consensus.claim(spec, p -> p.x);
             spec.reachable("one decides before another", Consensus.someDecided());
+            spec.decidesByMajority();
         }
     }
 }

@@ -46,7 +46,7 @@ class RunCommandTest {
                   rounds that satisfied each predicate: …
                   safety: the claims assume nothing about the network
                   all decide in a good phase: …
-                  not checked: reachable claims; termination, unless its good rounds occurred
+                  not checked: reachable claims; termination, unless its good rounds occurred; decides by majority
                   classes <hash>
                 RESULT instances=1 decided=1 undecided=0 refuted=0 rounds=4 held=14 untested=0
                 """);

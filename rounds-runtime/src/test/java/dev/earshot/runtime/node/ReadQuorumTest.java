@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
@@ -106,6 +107,42 @@ class ReadQuorumTest {
         group.propose(2, 0, 1, 7);
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
+    }
+
+    /** p0 aborts instance 1 alone and stops. The others use so many numbers that they close that gap, and p0 returns. */
+    private List<Long> instancesLearnedByP2(@Nullable ReadQuorum quorum) {
+        group.sharesInputs = true;
+        group.results = 16_384;
+        group.mostInstances = 1024;
+        start(quorum);
+        group.lost = mail -> true;
+        group.propose(0, 0, 1, 5000);
+        group.run(500);
+        crashP0();
+        group.lost = mail -> false;
+        for (int i = 1; i <= 4500; i++) {
+            group.propose(1, 0, 3 * i, 5000);
+            if (i % 250 == 0) {
+                group.run(500);
+                group.sent.clear();
+            }
+        }
+        group.run(30_000);
+        group.start(0);
+        group.run(30_000);
+        return group.get(2).results().stream().map(it -> it.instance()).toList();
+    }
+
+    @Tag("medium")
+    @Test
+    void by_default_catching_up_finds_the_decision_of_a_minority_that_was_silent() {
+        assertThat(instancesLearnedByP2(null)).hasSize(4501).contains(1L);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_majority_that_is_wrongly_stated_misses_that_decision() {
+        assertThat(instancesLearnedByP2(ReadQuorum.MAJORITY)).hasSize(4500).doesNotContain(1L);
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyCounting;
+import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,15 @@ import org.junit.jupiter.api.Test;
 
 class ReadTest {
     private final ScriptedGroup group = new ScriptedGroup();
+
+    ReadTest() {
+        Protocol<ToyLastVoting<Integer>> claiming = Protocol.of(ToyLastVoting<Integer>::new)
+                .withOwnClaims(spec -> {
+                    spec.include(ScriptedGroup.BLUEPRINT.protocol.spec(), name -> true);
+                    spec.decidesByMajority();
+                });
+        group.blueprint = new GroupDefinition<>("test", 3, 2, claiming, Integer.class, false);
+    }
 
     private List<InstanceState> read(int p, int inGroup, long instance, int millis) {
         List<InstanceState> states = new ArrayList<>();
