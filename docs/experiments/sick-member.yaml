@@ -5,8 +5,7 @@ n: 3
 delay: 2ms + p0 <-> all 300ms
 load: rate(20/s)
 end: majority
-suspect-after: 1s
-rules: [0.8, 0.8 + sideline]
+rules: [default, default - sideline]
 duration: 20s
 warm-up: 5s
 repetitions: 3

@@ -6,6 +6,6 @@ protocol: LastVoting
 n: 5
 delay: 90ms
 timeout: [120ms, 150ms, 179ms, 181ms, 250ms, 500ms]
-rules: [plain, 0.8]
+rules: [plain, default]
 limit: 20s
 repetitions: 1

@@ -222,7 +222,7 @@ class RuntimeHelpTest {
                         " 120 of 120 ",
                         "  overridden: in 120 instances, timeouts were changed or rounds held back\n",
                         "  fallback: 2 instances",
-                        "  rules: 0.8; to measure the timeout alone, use --set rules=plain\n")
+                        "  rules: default@0.10; to measure the timeout alone, use --set rules=plain\n")
                 .endsWith(" overridden=120\n");
     }
 
@@ -281,7 +281,7 @@ class RuntimeHelpTest {
     void every_engine_counts_timeouts_that_were_raised_without_a_fallback(String engine) throws IOException {
         JsonNode cells = Study.in(folder, "protocol=LastVoting", "n=2", "delay=200ms", "timeout=backoff(600ms, 2, 60s)")
                 .with(
-                        "rules=0.8 - fallback,plain",
+                        "rules=default - fallback,plain",
                         "load=window(6)",
                         "instances=18",
                         "limit=5m",

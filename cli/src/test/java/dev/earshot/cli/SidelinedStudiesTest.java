@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +25,7 @@ class SidelinedStudiesTest {
     /** p1 and p2 are a quick majority. */
     private Study distant() {
         return Study.in(folder, "protocol=LastVoting", "n=3", "delay=2ms + p0 <-> all 300ms", "end=majority")
-                .with("load=rate(20/s)", "suspect-after=1s", "duration=6s", "limit=15s", "repetitions=1")
-                .with("rules=0.8 + sideline");
+                .with("load=rate(20/s)", "duration=6s", "limit=15s", "repetitions=1");
     }
 
     private static List<String> lines(Ran ran) {
@@ -75,7 +75,7 @@ class SidelinedStudiesTest {
     @Tag("medium")
     @Test
     void the_line_names_its_setting_also_after_resuming_and_merging() {
-        Study study = distant().with("rules=0.8,0.8 + sideline", "repetitions=2");
+        Study study = distant().with("rules=0.8,default", "repetitions=2");
         Ran whole = study.run("--out", "whole");
 
         study.with("repetitions=1").run("--out", "resumed");
@@ -84,11 +84,32 @@ class SidelinedStudiesTest {
         study.run("--shard", "1/2", "--out", "shards");
         Ran merged = Ran.in(folder, "merge", "shards", "--out", "merged");
 
-        assertThat(lines(whole)).singleElement().asString().matches(P0 + " of \\(rules=0.8 \\+ sideline\\)");
+        assertThat(lines(whole)).singleElement().asString().matches(P0 + " of \\(rules=default@0.10\\)");
         assertThat(lines(resumed)).isEqualTo(lines(whole));
         assertThat(lines(merged)).isEqualTo(lines(whole));
         assertThat(folder.resolve("resumed/runs.csv")).hasSameBinaryContentAs(folder.resolve("whole/runs.csv"));
         assertThat(folder.resolve("merged/runs.csv")).hasSameBinaryContentAs(folder.resolve("whole/runs.csv"));
+    }
+
+    @Test
+    void whatever_is_stored_says_which_default_was_meant() {
+        Study study = Study.in(folder, "protocol=LastVoting", "repetitions=1", "rules=default - quiet");
+
+        study.run("--out", "e");
+        study.run("--shard", "0/1", "--out", "shards");
+        Ran.in(folder, "simulate", "LastVoting", "--n=3", "--rules=default - quiet", "--shard=0/1", "--out=runs");
+
+        for (String file : List.of(
+                "e/runs.csv",
+                "e/experiment.txt",
+                "e/summary.json",
+                "e/repeat/run.sh",
+                "shards/shards/experiment-0-of-1.shard",
+                "runs/shards/simulate-0-of-1.shard")) {
+            assertThat(folder.resolve(file))
+                    .content(StandardCharsets.ISO_8859_1)
+                    .contains("default@0.10 - quiet");
+        }
     }
 
     @Tag("medium")

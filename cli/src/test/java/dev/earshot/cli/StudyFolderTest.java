@@ -269,7 +269,7 @@ class StudyFolderTest {
 
         assertThat(repeated().resolve("repeat/run.sh"))
                 .content()
-                .contains("rules=0.8")
+                .contains("rules=default@0.10")
                 .doesNotContain(work.toString());
     }
 

@@ -4,6 +4,7 @@ import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UnknownFormException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ final class ExperimentReader {
             for (ArgumentSweep.Combination swept : ArgumentSweep.of(value.text(), MOST_SETTINGS + 1)) {
                 boolean isLiteral = key.isLiteral(swept.text());
                 String text = isLiteral ? swept.text() : QuantityNormaliser.canonical(swept.text());
-                values.add(new SettingLine.Value(value.where(), text));
+                values.add(new SettingLine.Value(value.where(), key == Key.RULES ? RuleSet.pinned(text) : text));
                 swept.arguments().forEach((label, argument) -> arguments.add(key, text, label, argument.canonical()));
             }
         }
@@ -204,6 +205,8 @@ final class ExperimentReader {
                 problem(entry.where(), key.word() + " has a value twice: " + texts);
             }
         }
+        axes.computeIfPresent(
+                Key.SUSPECT_AFTER, (key, texts) -> Suspicion.canonical(texts, axes.getOrDefault(Key.RULES, List.of())));
         return axes;
     }
 

@@ -126,8 +126,9 @@ public enum Key {
     SUSPECT_AFTER(
             "suspect-after",
             "When rounds stop waiting for a process that is down or, in a simulation, paused or cut off",
-            "never",
-            "never, or a time such as 300ms"),
+            Suspicion.AUTO,
+            "a time such as 300ms, never, or auto, which is 1s under the default rules, as among deployed members, and"
+                    + " never under others"),
     /** What the statistics of all instances leave out. */
     WARM_UP(
             "warm-up",
@@ -240,6 +241,10 @@ public enum Key {
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
         if (this == MONITOR || this == END || this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
+            return false;
+        }
+        if (this == SUSPECT_AFTER && value.equals(Suspicion.NEVER)) {
+            // it was the default
             return false;
         }
         return !LATER_ADDED.contains(this) || !value.equals(byDefault);

@@ -15,7 +15,8 @@ public final class LegacyDefaults {
             Map.entry(Key.CATCH_UP, "first"),
             Map.entry(Key.RULES, Key.RULES.ifUnnamed()),
             Map.entry(Key.RULES, "0.6"),
-            Map.entry(Key.RULES, "0.7"));
+            Map.entry(Key.RULES, "0.7"),
+            Map.entry(Key.RULES, "0.8"));
 
     private LegacyDefaults() {}
 

@@ -198,7 +198,7 @@ public record Parameters(
         boolean likeGroup = meter.isPresent() && !design.former();
         Simulation<P> simulation = new Simulation<>(
                 algorithm, n, policy(), faults, random.nextLong(), UnaryOperator.identity(), likeGroup);
-        suspectAfter.ifPresent(simulation::suspectAfter);
+        suspectAfter.ifPresentOrElse(simulation::suspectAfter, simulation::neverSuspect);
         simulation.plan(drawn.incidents());
         return simulation;
     }
@@ -304,9 +304,7 @@ public record Parameters(
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
             String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
             Optional<Delay> sync = read(Key.JOURNAL, text -> models.sync(text, group));
-            Optional<Duration> suspectAfter = read(
-                    Key.SUSPECT_AFTER,
-                    text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
+            Optional<Duration> suspectAfter = read(Key.SUSPECT_AFTER, text -> Suspicion.parse(text, rules));
             boolean paired = RunDesign.SHARED.equals(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
             boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());

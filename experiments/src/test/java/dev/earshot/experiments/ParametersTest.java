@@ -8,7 +8,7 @@ class ParametersTest {
     @Test
     @SuppressWarnings("deprecation")
     void the_constructor_of_20329b77_gives_the_setting_of_a_file_without_the_later_keys() {
-        Parameters read = Toys.read("protocol: ToyLastVoting\nn: 5\ninstances: 7\nengine: akka")
+        Parameters read = Toys.read("protocol: ToyLastVoting\nn: 5\ninstances: 7\nengine: akka\nrules: 0.8")
                 .settings()
                 .get(0)
                 .parameters();

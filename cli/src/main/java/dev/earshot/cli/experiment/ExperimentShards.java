@@ -6,6 +6,7 @@ import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.StudyIdentity;
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
@@ -13,6 +14,7 @@ import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.ShardedExperiment;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UserPaths;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.itf.ItfFile;
@@ -120,9 +122,12 @@ final class ExperimentShards {
             study = study.with(FOLDER, List.of(text.folder().toString()));
         }
         for (SettingLine entry : text.entries()) {
+            boolean isRules = entry.key().equals(Key.RULES.word());
             study = study.with(
                     KEY + entry.key(),
-                    entry.values().stream().map(SettingLine.Value::text).toList());
+                    entry.values().stream()
+                            .map(value -> isRules ? RuleSet.pinned(value.text()) : value.text())
+                            .toList());
         }
         for (Map.Entry<String, String> origin : experiment.origins().entrySet()) {
             study = study.withContent(origin.getKey(), origin.getValue());

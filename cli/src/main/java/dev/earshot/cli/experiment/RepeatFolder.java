@@ -99,9 +99,14 @@ final class RepeatFolder {
     private void addDefaults(Experiment experiment, StudyText text) {
         for (Key key :
                 LegacyDefaults.ALL.stream().map(Map.Entry::getKey).distinct().toList()) {
-            String value = experiment.axes().getOrDefault(key, List.of()).get(0);
-            if (!text.names(key) && (key == Key.RULES || !value.equals(key.byDefault()))) {
-                set(key.word() + "=" + value);
+            List<String> values = experiment.axes().getOrDefault(key, List.of());
+            List<String> written = text.values(key.word()).stream()
+                    .map(SettingLine.Value::text)
+                    .toList();
+            if (key == Key.RULES
+                    ? !values.equals(written)
+                    : written.isEmpty() && !values.get(0).equals(key.byDefault())) {
+                set(key.word() + "=" + String.join(",", values));
             }
         }
         if (experiment.warmsUpWithin() && text.values(WarmUpRule.KEY).isEmpty()) {

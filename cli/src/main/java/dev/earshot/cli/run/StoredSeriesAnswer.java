@@ -13,6 +13,7 @@ import dev.earshot.cli.shard.ShardedSeries;
 import dev.earshot.cli.shard.StoredAlgorithm;
 import dev.earshot.cli.shard.StudyIdentity;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Suspicion;
 import dev.earshot.specs.sampling.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,12 +33,17 @@ import picocli.CommandLine.Model.CommandSpec;
 @NullMarked
 record StoredSeriesAnswer(
         CommandSpec spec, ProtocolOptions protocol, int n, long seed, ShardSet shards, StoredAlgorithm algorithm) {
+    private boolean isNamed(Key key) {
+        List<String> values = List.of(option(key));
+        return key.isNamed(key == Key.SUSPECT_AFTER ? Suspicion.canonical(values, List.of(option(Key.RULES))) : values);
+    }
+
     /** Of simulated runs, which end before the failing one if there is one. */
     Answer of(SimulatedTotals all, Optional<ShardedSeries.Failure> failure) {
         Map<String, Object> data = data();
         Map<String, Object> setting = new LinkedHashMap<>();
         for (Key key : Key.values()) {
-            if (SettingOptions.isOption(key) && key.isNamed(List.of(option(key)))) {
+            if (SettingOptions.isOption(key) && isNamed(key)) {
                 setting.put(key.word(), option(key));
             }
         }

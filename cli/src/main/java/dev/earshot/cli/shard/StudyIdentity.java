@@ -1,6 +1,8 @@
 package dev.earshot.cli.shard;
 
 import dev.earshot.cli.options.Version;
+import dev.earshot.experiments.Key;
+import dev.earshot.runtime.progress.RuleSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -72,6 +74,9 @@ public record StudyIdentity(Map<String, List<String>> facts) {
                 values(option).ifPresent(values -> facts.put(option.longestName(), values));
             }
         }
+        facts.computeIfPresent(
+                "--" + Key.RULES.word(),
+                (name, values) -> values.stream().map(RuleSet::pinned).toList());
         return new StudyIdentity(facts).with(CODE, List.of(code));
     }
 

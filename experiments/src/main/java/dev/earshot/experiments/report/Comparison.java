@@ -3,7 +3,9 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.StallCauses;
+import dev.earshot.experiments.Suspicion;
 import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.ResultLineReader;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;
@@ -340,6 +342,8 @@ public record Comparison(
     private static Map<List<String>, ComparedRuns> samples(Path folder, Set<Key> ignored) {
         Path file = folder.resolve(Rows.FILE);
         Map<List<String>, ComparedRuns.Builder> found = new LinkedHashMap<>();
+        // a study with journals has a column for this key, even if it does not name it
+        boolean namesNoSuspicion = Origin.has(folder, Key.SUSPECT_AFTER, Key.SUSPECT_AFTER.ifUnnamed());
         AtomicReference<RunCsvHeader> columns = new AtomicReference<>();
         try {
             ResultLineReader.read(file, (row, line) -> {
@@ -348,7 +352,8 @@ public record Comparison(
                     return;
                 }
                 Run run = columns.get().run(row).orElseThrow(() -> broken(file, line));
-                List<String> texts = new ArrayList<>(columns.get().texts(row));
+                List<String> stored = columns.get().texts(row);
+                List<String> texts = namesNoSuspicion ? Suspicion.canonicalSetting(stored) : stored;
                 boolean counted = texts.get(Key.DURATION.ordinal()).equals(Key.DURATION.byDefault());
                 double part = run.measured().get(Metric.DECIDED)
                         / (counted

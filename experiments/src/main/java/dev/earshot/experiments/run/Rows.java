@@ -4,7 +4,9 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.Suspicion;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -75,7 +77,11 @@ public final class Rows {
 
     /** The same without swept arguments. */
     static String withoutArguments(Run run, Experiment experiment, int layout) {
-        Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
+        Map<Key, String> texts =
+                new EnumMap<>(experiment.settings().get(run.setting()).texts());
+        if (!used(experiment).test(Key.SUSPECT_AFTER)) {
+            texts.put(Key.SUSPECT_AFTER, Suspicion.unnamedUnder(texts.get(Key.RULES)));
+        }
         return line(
                 used(experiment),
                 run.setting() + "," + run.repetition() + "," + run.seed(),

@@ -3,6 +3,7 @@ package dev.earshot.experiments.run;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.Suspicion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +50,10 @@ final class StoredRuns {
         this.experiment = experiment;
         this.folder = folder;
         for (Setting setting : experiment.settings()) {
-            settings.put(setting.texts().values().stream().map(Rows::onOneLine).toList(), setting);
+            List<String> texts =
+                    setting.texts().values().stream().map(Rows::onOneLine).toList();
+            settings.put(texts, setting);
+            settings.putIfAbsent(Suspicion.canonicalSetting(texts), setting);
         }
         Predicate<Key> used = key -> Origin.value(origin, key.word()).isPresent();
         this.headers = IntStream.range(0, Rows.LAYOUT)
@@ -131,7 +135,8 @@ final class StoredRuns {
     }
 
     private Setting settingOf(List<String> texts) {
-        Setting setting = settings.get(texts);
+        Setting setting =
+                settings.containsKey(texts) ? settings.get(texts) : settings.get(Suspicion.canonicalSetting(texts));
         if (setting != null) {
             return setting;
         }

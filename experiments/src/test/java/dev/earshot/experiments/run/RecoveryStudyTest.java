@@ -71,6 +71,54 @@ class RecoveryStudyTest {
     }
 
     @Test
+    void the_default_rules_suspect_as_deployed_members_do_unless_the_study_says_otherwise() {
+        String dead = "crash: p0\ninstances: 30\nwarm-up: 2s\n";
+        double never = figures(dead + "rules: 0.8\nsuspect-after: never", Metric.LATENCY_MEAN)
+                .get(0);
+
+        assertThat(never).isGreaterThan(100e6);
+        assertThat(figures(dead, Metric.LATENCY_MEAN)).containsExactly(20e6);
+        assertThat(figures(dead + "rules: [default, default - sideline, 0.8]", Metric.LATENCY_MEAN))
+                .containsExactly(20e6, 20e6, never);
+        assertThat(figures(dead + "rules: default - sideline\nsuspect-after: never", Metric.LATENCY_MEAN))
+                .containsExactly(never);
+        assertThat(figures(dead + "rules: 0.8\nsuspect-after: 1s", Metric.LATENCY_MEAN))
+                .containsExactly(20e6);
+    }
+
+    @Test
+    void a_folder_says_which_default_ran_and_whether_suspicion_was_switched_off() throws Exception {
+        run("rules: default - quiet\nrepetitions: 1", "auto");
+        run("rules: default - quiet\nsuspect-after: never\nrepetitions: 1", "never");
+
+        assertThat(folder.resolve("auto/experiment.txt"))
+                .content()
+                .contains("rules: [default@0.10 - quiet]")
+                .doesNotContain("suspect-after");
+        assertThat(folder.resolve("auto/runs.csv")).content().contains(",default@0.10 - quiet,");
+        assertThat(folder.resolve("never/experiment.txt")).content().contains("suspect-after: [never]");
+        assertThatThrownBy(() -> run("rules: default - quiet\nrepetitions: 1", "never"))
+                .isInstanceOf(BadExperimentException.class);
+    }
+
+    @Test
+    void under_earlier_rules_never_is_the_same_study_as_the_default() throws Exception {
+        String keys = "rules: 0.8\ncrash: p0\n";
+        run(keys + "journal: [none, 1ms]\nrepetitions: 3", "whole");
+        run(keys + "journal: [none, 1ms]\nrepetitions: 2", "resumed");
+        run(keys + "journal: [none, 1ms]\nsuspect-after: never\nrepetitions: 3", "resumed");
+        run(keys + "repetitions: 3", "without");
+
+        assertThat(folder.resolve("resumed/runs.csv"))
+                .hasSameTextualContentAs(folder.resolve("whole/runs.csv"))
+                .content()
+                .contains(",1ms,never,");
+        assertThat(Comparison.of(folder.resolve("without"), folder.resolve("whole"), Set.of())
+                        .settings())
+                .hasSize(1);
+    }
+
+    @Test
     void a_process_that_a_peer_hears_is_not_suspected() {
         List<Double> causes = figures(PATIENT + "partition: cut(p0 -> p1)\nsuspect-after: [never, 0ms]", Metric.ENOUGH);
 
@@ -89,8 +137,8 @@ class RecoveryStudyTest {
         List<String> without = Files.readAllLines(folder.resolve("without/runs.csv"));
         assertThat(rows).isEqualTo(Files.readAllLines(folder.resolve("whole/runs.csv")));
         assertThat(rows.get(0)).isEqualTo(without.get(0).replace(",cold,", ",cold,journal,suspect_after,"));
-        assertThat(rows.get(1).replace(",0,none,never,", ",0,")).isEqualTo(without.get(1));
-        assertThat(rows.get(6)).contains(",1ms,never,");
+        assertThat(rows.get(1).replace(",0,none,auto,", ",0,")).isEqualTo(without.get(1));
+        assertThat(rows.get(6)).contains(",1ms,auto,");
         Comparison comparison = Comparison.of(folder.resolve("without"), folder.resolve("whole"), Set.of());
         assertThat(comparison.settings())
                 .extracting(one -> one.setting().get(Key.JOURNAL))

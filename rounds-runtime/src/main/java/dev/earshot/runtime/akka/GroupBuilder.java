@@ -9,6 +9,7 @@ import dev.earshot.runtime.member.SerialisingTransport;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
@@ -31,7 +32,7 @@ public final class GroupBuilder<I, O> {
     RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.elastic(Duration.ofMillis(50), 1.5, Duration.ofSeconds(2)));
     Faults faults = Faults.seeded(0);
     /** Null for never. */
-    Duration suspectAfter = Duration.ofSeconds(1);
+    Duration suspectAfter = RuleSet.SILENCE;
 
     long seed;
     int threads = 1;

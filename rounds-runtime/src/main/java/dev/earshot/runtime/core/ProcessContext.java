@@ -14,6 +14,7 @@ import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.progress.TimedPhaseSchedule;
+import dev.earshot.runtime.sideline.ConsensusOnInputs;
 import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
@@ -71,7 +72,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     final Sufficiency<P> sufficiency;
     final SuspicionPolicy suspicion;
-    /** Null unless the rule {@code sideline} applies. */
+    /** Null unless the rule {@code sideline} is on. */
     Sidelining sidelining;
     /** How many rounds were closed on suspicion. */
     long hastened;
@@ -127,7 +128,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
                 || timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
-        this.sidelining = SidelinedMembers.appliesTo(this) ? new Sidelining(n, self.index()) : null;
+        this.sidelining = SidelinedMembers.isOnIn(this) ? newSidelining() : null;
     }
 
     /**
@@ -288,7 +289,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * How the process agrees with the others on who is late; null unless the rule {@code sideline} applies.
+     * How the process agrees with the others on who is late; null unless the rule {@code sideline} is on.
      *
      * @hidden
      */
@@ -298,13 +299,27 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Whether the rule {@code sideline} is on, and the claims of the algorithm allow it.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean maySideline() {
+        return sidelining != null && ConsensusOnInputs.isClaimedBy(protocol, n);
+    }
+
+    private Sidelining newSidelining() {
+        return new Sidelining(n, self.index(), this::maySideline);
+    }
+
+    /**
      * The process has crashed, and no longer knows who is late.
      *
      * @hidden
      */
     @Internal
     public void forgetLateness() {
-        sidelining = sidelining == null ? null : new Sidelining(n, self.index());
+        sidelining = sidelining == null ? null : newSidelining();
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.progress.RuntimeRule;
-import dev.earshot.runtime.sideline.ConsensusOnInputs;
 import dev.earshot.specs.PidSet;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,13 +23,12 @@ final class SidelinedMembers {
         this.help = help;
     }
 
-    /** Whether the rule is on, and the algorithm and the policy allow it. Liars could complain of the honest. */
-    static boolean appliesTo(ProcessContext<?> context) {
+    /** Whether the rule is on, and the kind of rounds and the policy allow it. Liars could complain of the honest. */
+    static boolean isOnIn(ProcessContext<?> context) {
         return context.regime.has(RuntimeRule.SIDELINE)
                 && context.recovery() == RuntimeRule.FLOW_CONTROL
                 && context.suspicion.horizon > 0
-                && !context.protocol.isAltered()
-                && ConsensusOnInputs.isClaimedBy(context.protocol, context.n);
+                && !context.protocol.isAltered();
     }
 
     /** Another instance begins. */

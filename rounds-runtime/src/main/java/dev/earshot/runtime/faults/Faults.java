@@ -203,6 +203,16 @@ public final class Faults {
         return conditions.divides(from, to);
     }
 
+    /**
+     * An object that is replaced whenever the links change, so that a caller can notice that by identity.
+     *
+     * @hidden
+     */
+    @Internal
+    public Object linkState() {
+        return conditions;
+    }
+
     /** The fault generator of one sender in a group of n, for one thread. */
     public synchronized Sender from(Pid process, int n) {
         return new Sender(this, process.index(), n, clocks == null ? Clocks.exact(n) : clocks);

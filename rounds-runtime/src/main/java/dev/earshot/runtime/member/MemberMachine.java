@@ -278,7 +278,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     void begin(long number, Object input, Instance<P> instance) {
         if (turn.sidelining != null) {
-            turn.sidelining.starting(number, turn.silent(), turn.clock(), turn.now());
+            turn.sidelining.starting(number, turn.silent(), live.recovery.isCutOff(), turn.clock(), turn.now());
         }
         if (live.begin(number, input, instance)) {
             router.handOver(number, number);

@@ -29,8 +29,8 @@ final class MemberSidelining {
     }
 
     /** An instance begins. A peer whose report has waited too long for a batch gets one. */
-    void starting(long number, PidSet silent, long clock, long now) {
-        for (Pid peer : context.sidelining().starting(silent, clock)) {
+    void starting(long number, PidSet silent, boolean isCutOff, long clock, long now) {
+        for (Pid peer : context.sidelining().starting(silent, isCutOff, clock)) {
             outbox.post(peer.index(), Batch.REPORT, number, 0, null, now);
         }
     }

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -13,7 +14,7 @@ final class Contacts {
     private static final long SILENT_MILLIS = 5_000;
 
     /** A process is suspected after this many nanoseconds of silence; on wire 1 it may speak only once a second. */
-    private static final long SUSPECT = 1_000_000_000;
+    private static final long SUSPECT = RuleSet.SILENCE.toNanos();
 
     private static final long SUSPECT_ON_WIRE_1 = 2_500_000_000L;
 

@@ -129,7 +129,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 notices::complain);
         refuseIfWentBack();
         warnOfMissingBehaviour(blueprint.protocol.type());
-        if (context.rules().has(RuntimeRule.SIDELINE) && context.sidelining() == null) {
+        if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {
             notices.warn(
                     "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
                             + " agreement, Consensus.validity and a termination without from(…) whose goal is"

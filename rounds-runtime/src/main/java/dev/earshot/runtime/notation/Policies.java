@@ -53,8 +53,8 @@ public final class Policies {
     }
 
     /**
-     * The policy under other rules of the runtime: those of a release, such as {@code 0.8}, or {@code plain}, with single
-     * rules switched as in {@code 0.8 - flow-control - memory}. The rules belong to the policy's timeouts, so set those first.
+     * The policy under other rules of the runtime: {@code default}, {@code plain} or those of a release, with single
+     * rules switched as in {@code default - flow-control - memory}. The rules belong to the policy's timeouts, so set those first.
      *
      * @since 0.7.0
      */

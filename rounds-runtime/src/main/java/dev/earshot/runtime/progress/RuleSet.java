@@ -11,6 +11,7 @@ import static dev.earshot.runtime.progress.RuntimeRule.MAJORITY_PACE;
 import static dev.earshot.runtime.progress.RuntimeRule.MEMORY;
 import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
 import static dev.earshot.runtime.progress.RuntimeRule.RETENTION;
+import static dev.earshot.runtime.progress.RuntimeRule.SIDELINE;
 import static dev.earshot.runtime.progress.RuntimeRule.SYNCHRONOUS_ROUNDS;
 import static dev.earshot.runtime.progress.RuntimeRule.TELLING;
 import static dev.earshot.runtime.progress.RuntimeRule.TIMED_AT_ONCE;
@@ -21,7 +22,9 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.text.UnknownFormException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,26 +50,33 @@ public record RuleSet(String row, int switches) {
     public static final RuleSet RELEASE_0_7 =
             RELEASE_0_6.named("0.7").with(TIMED_AT_ONCE, LATE_REPEATS, GRACE, MAJORITY_PACE, MEMORY, WINDOW);
 
-    /** The rules of release 0.8.0. */
+    /** The rules of releases 0.8.0 and 0.9.0. */
     public static final RuleSet RELEASE_0_8 =
             RELEASE_0_7.named("0.8").without(WINDOW).with(FLOW_CONTROL, FINISH_PHASE);
+
+    /** The rules of release 0.10.0. */
+    public static final RuleSet RELEASE_0_10 = RELEASE_0_8.named("default@0.10").with(SIDELINE);
 
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);
 
     /** All rows. */
-    public static final List<RuleSet> TABLE = List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, PLAIN);
+    public static final List<RuleSet> TABLE =
+            List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, RELEASE_0_10, PLAIN);
 
     /** The rules of a policy that names none. */
-    public static final RuleSet DEFAULT = RELEASE_0_8;
+    public static final RuleSet DEFAULT = RELEASE_0_10;
 
-    /** What users call {@link #DEFAULT}. */
-    public static final String DEFAULT_NAME = "default";
+    /** How long a deployed member waits for a word of a peer until it suspects that peer. */
+    public static final Duration SILENCE = Duration.ofSeconds(1);
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
-            "those of a release, 0.5, 0.6, 0.7 or 0.8, or plain for rounds without help; single rules"
-                    + " are switched as in 0.8 - fallback or plain + telling";
+            "default, which is stored as default@0.10, plain for rounds without help, or those of an earlier release,"
+                    + " 0.5, 0.6, 0.7 or 0.8; single rules are switched as in default - fallback or plain + telling";
+
+    /** What users call {@link #DEFAULT}, at the start of a text. */
+    private static final Pattern DEFAULT_NAME = Pattern.compile("^default(?![^\\s+-])");
 
     /** A sign and the word after it. The hyphen within a word is no sign. */
     private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");
@@ -80,17 +90,20 @@ public record RuleSet(String row, int switches) {
         return policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
     }
 
+    /** The text with the name of today's row in place of {@code default}. Whatever is stored names its rules so. */
+    public static String pinned(String text) {
+        return DEFAULT_NAME.matcher(text).replaceFirst(DEFAULT.row);
+    }
+
     /**
      * Reads {@code default} or the name of a row, and changes to it, as in {@code default - memory - quiet}.
      *
      * @throws IllegalArgumentException if there is no such row or rule
      */
-    public static RuleSet parse(String text) {
-        String name = text.split("[\\s+-]", 2)[0];
-        RuleSet rules = TABLE.stream()
-                .filter(it -> name.equals(DEFAULT_NAME) ? it == DEFAULT : it.row.equals(name))
-                .findFirst()
-                .orElseThrow(() -> new UnknownFormException(text));
+    public static RuleSet parse(String given) {
+        String text = pinned(given);
+        String name = rowIn(text);
+        RuleSet rules = row(name).orElseThrow(() -> new UnknownFormException(given));
         String changes = text.substring(name.length()).stripTrailing();
         int end = 0;
         for (Matcher change = CHANGE.matcher(changes); change.find(); end = change.end()) {
@@ -101,6 +114,19 @@ public record RuleSet(String row, int switches) {
             throw new IllegalArgumentException("'" + changes.substring(end).strip() + "' is not + or - and a rule");
         }
         return rules;
+    }
+
+    private static String rowIn(String text) {
+        return text.split("[\\s+-]", 2)[0];
+    }
+
+    private static Optional<RuleSet> row(String name) {
+        return TABLE.stream().filter(it -> it.row.equals(name)).findFirst();
+    }
+
+    /** Whether the text names a row that {@link #suspects}. The text may be that of a later release, or no rules at all. */
+    public static boolean suspectsUnder(String text) {
+        return row(rowIn(pinned(text))).filter(RuleSet::suspects).isPresent();
     }
 
     private static RuntimeRule rule(String word) {
@@ -126,6 +152,19 @@ public record RuleSet(String row, int switches) {
     /** Whether the rule is on. */
     public boolean has(RuntimeRule rule) {
         return (switches & 1 << rule.ordinal()) != 0;
+    }
+
+    /** Whether the rule is on although its row lacks it, so that a user has asked for it. */
+    public boolean adds(RuntimeRule rule) {
+        return has(rule) && row(row).filter(it -> it.has(rule)).isEmpty();
+    }
+
+    /**
+     * Whether a simulation suspects a process after {@link #SILENCE}, as deployed members do under all rules, unless it
+     * is told otherwise. Under the earlier rows it does not, since their stored studies must repeat.
+     */
+    public boolean suspects() {
+        return row.equals(RELEASE_0_10.row);
     }
 
     /**

@@ -83,6 +83,11 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         this.trips = new RoundTripMeter(n, liars);
     }
 
+    @Override
+    public boolean isCutOff() {
+        return state() == State.PROBE;
+    }
+
     private State state() {
         if (cutOffSince != NONE) {
             return State.PROBE;

@@ -57,6 +57,11 @@ public interface Recovery<P extends RoundProcess<?, ?>> {
         return false;
     }
 
+    /** Whether the member hears no majority, and so builds up a backlog. */
+    default boolean isCutOff() {
+        return false;
+    }
+
     /** The member has crashed, and all its instances have ended. */
     default void clear() {}
 }

@@ -5,6 +5,10 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Recognises the algorithms that may do without a member. They claim that all decide the same input. So a smaller heard-of set
@@ -13,10 +17,19 @@ import java.lang.reflect.Method;
  * skipped one would have done.
  */
 public final class ConsensusOnInputs {
+    /** The answers by n. Finding one takes n phases in lock-step, and each process of each run of a study asks. */
+    private static final Map<Protocol<?>, Map<Integer, Boolean>> ANSWERS =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     private ConsensusOnInputs() {}
 
     /** Whether the protocol claims agreement, {@link Consensus#validity}, and a {@link LaterDecision} in a group of n. */
     public static boolean isClaimedBy(Protocol<?> protocol, int n) {
+        return ANSWERS.computeIfAbsent(protocol, it -> new ConcurrentHashMap<>())
+                .computeIfAbsent(n, size -> hasClaims(protocol, size));
+    }
+
+    private static boolean hasClaims(Protocol<?> protocol, int n) {
         Spec<?> spec = protocol.spec();
         return spec.agreesOnOutput()
                 && spec.claims().stream()

@@ -19,6 +19,12 @@ final class LatenessDetector {
      */
     private static final int DRAINING = 30;
 
+    /**
+     * An outage leaves a backlog, and so counts as a queue of its length, up to this one. Flow control parks instances beyond such
+     * a queue. Without a bound, a long outage would excuse a sick member for hours.
+     */
+    private static final long LONGEST_OUTAGE = 4_000_000_000L;
+
     /** So many late beats in a row make a complaint. */
     private static final int STREAK = 4;
 
@@ -48,7 +54,7 @@ final class LatenessDetector {
     private long beat;
     private long judgedAt;
 
-    /** The round trip to a majority, or what is left of an earlier and longer one. */
+    /** The round trip to a majority, or what is left of an earlier and longer one, or of an outage. */
     private long draining;
 
     private boolean wasAnyLate;
@@ -87,13 +93,16 @@ final class LatenessDetector {
      * Ends a beat.
      *
      * @param asked the peers that owe answers; the others count as quick
+     * @param isCutOff whether this member hears no majority
      * @param margin a difference up to this is not worth doing without a member
      */
-    void judge(PidSet asked, long margin, long now) {
+    void judge(PidSet asked, boolean isCutOff, long margin, long now) {
         beat++;
         countSilence(asked, now);
         long majority = tripToMajority();
-        draining = Math.max(majority, draining == 0 ? 0 : draining - (now - judgedAt) / DRAINING);
+        long elapsed = beat == 1 ? 0 : now - judgedAt;
+        long outage = isCutOff ? Math.min(LONGEST_OUTAGE, draining + elapsed) : 0;
+        draining = Math.max(Math.max(majority, outage), draining - elapsed / DRAINING);
         judgedAt = now;
         long bar = FACTOR * majority + margin;
         wasAnyLate = Arrays.stream(peers).anyMatch(it -> it.trip > bar);
@@ -131,9 +140,9 @@ final class LatenessDetector {
         return Arrays.stream(peers).mapToLong(it -> it.trip).sorted().toArray()[peers.length / 2];
     }
 
-    /** A queue delays answers, and does not stop them. */
+    /** While its queue grows, a peer may give no answer for many beats. */
     private boolean mayBeDraining(Peer peer, long margin) {
-        return peer.unanswered <= STREAK && peer.trip <= FACTOR * draining + margin;
+        return peer.trip <= FACTOR * draining + margin;
     }
 
     private boolean isHeld(Peer peer) {

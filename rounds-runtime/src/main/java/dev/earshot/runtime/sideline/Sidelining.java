@@ -7,6 +7,7 @@ import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ public final class Sidelining {
 
     private final int n;
     private final int self;
+    private final BooleanSupplier isAllowed;
     private final Peer[] peers;
     private final Survey survey = new Survey();
     private final LatenessDetector detector;
@@ -55,8 +57,13 @@ public final class Sidelining {
     /** The first time that it has sent. An echo of an earlier one is meant for the clock that it had before a restart. */
     private long firstStamp = NONE;
 
-    /** For the member with this index in a group of n. */
-    public Sidelining(int n, int self) {
+    /**
+     * For the member with this index in a group of n.
+     *
+     * @param isAllowed whether the algorithm may do without a member; finding that out is costly, so a quick group never asks
+     */
+    public Sidelining(int n, int self, BooleanSupplier isAllowed) {
+        this.isAllowed = isAllowed;
         this.n = n;
         this.self = self;
         this.peers = new Peer[n];
@@ -100,9 +107,10 @@ public final class Sidelining {
      * An instance begins, which may end a beat.
      *
      * @param silent the peers that are suspected
+     * @param isCutOff whether this member hears no majority
      * @return the peers that must be sent a batch now, for the sake of its report
      */
-    public PidSet starting(PidSet silent, long now) {
+    public PidSet starting(PidSet silent, boolean isCutOff, long now) {
         if (++startsInBeat < n || now < beatEnds) {
             return PidSet.empty();
         }
@@ -110,21 +118,21 @@ public final class Sidelining {
         beatEnds = now + BEAT;
 
         PidSet before = detector.complaints();
-        judge(silent, now);
+        judge(silent, isCutOff, now);
         survey.endBeat(margin, detector.wasAnyLate());
         measuresInBeat = measures();
         return oweReports(!before.equals(detector.complaints()));
     }
 
     private boolean measures() {
-        return survey.isOn() || !complaints.isEmpty();
+        return (survey.isOn() || !complaints.isEmpty()) && isAllowed.getAsBoolean();
     }
 
     /**
      * Two kinds of peers are not judged. Rounds do without a suspected one anyway, and it should count as soon as it is back. One
      * that sends batches and no reports may not know that it is asked.
      */
-    private void judge(PidSet silent, long now) {
+    private void judge(PidSet silent, boolean isCutOff, long now) {
         PidSet asked = PidSet.empty();
         for (int q = 0; q < n; q++) {
             Peer peer = peers[q];
@@ -138,7 +146,7 @@ public final class Sidelining {
             }
             peer.isHeardInBeat = false;
         }
-        detector.judge(isGroupMixed() ? PidSet.empty() : asked, margin, now);
+        detector.judge(isGroupMixed() ? PidSet.empty() : asked, isCutOff, margin, now);
         for (int q = 0; q < n; q++) {
             if (silent.contains(q) || detector.hasLost(q)) {
                 // its complaints may be outdated, and it cannot withdraw them
@@ -192,6 +200,9 @@ public final class Sidelining {
 
     /** The member handles a batch with this report, after all that was queued before it. */
     public void received(int from, LatenessReport report, long now) {
+        if (!isAllowed.getAsBoolean()) {
+            return;
+        }
         Timestamps times = report.timestamps();
         peers[from].takesPart = true;
         if (times.sent() != NONE) {

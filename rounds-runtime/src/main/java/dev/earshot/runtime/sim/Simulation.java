@@ -12,8 +12,10 @@ import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
@@ -81,6 +83,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private Counters.Counts replacedCounts;
     /** Null unless silent processes are suspected. */
     private SimulatedFailureDetector silence;
+
+    /** That of the faults when the suspicions were last updated; null if they never were. */
+    private Object linkState;
 
     private final long[] pausedUntil;
     /** When suspicions may change next. */
@@ -157,6 +162,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         for (ProcessContext<P> context : contexts) {
             members.add(machine(context));
         }
+        if (RuleSet.of(policy).suspects()) {
+            suspectAfter(RuleSet.SILENCE);
+        }
     }
 
     private MemberMachine<P> machine(ProcessContext<P> context) {
@@ -183,7 +191,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     /**
      * From now on a process stops waiting for another one that has been down, paused or cut off for this long, from it and from all that it hears,
      * if the algorithm allows any heard-of sets. It waits again as soon as that ends. No heartbeats are sent, so
-     * change partitions through {@link #faults} or {@link #plan}.
+     * loss alone raises no suspicion. Under the default rules the time is a second, as among deployed members; under other rules,
+     * nobody is suspected without this call.
      *
      * @throws IllegalArgumentException if the time is negative
      */
@@ -196,7 +205,31 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         silenceDue = now;
     }
 
+    /**
+     * From now on rounds wait for a silent process until their timeouts, however long it has been silent.
+     *
+     * @since 0.10.0
+     */
+    public void neverSuspect() {
+        silence = null;
+        silenceDue = Long.MAX_VALUE;
+        for (int p = 0; p < n && linkState != null; p++) {
+            if (members.get(p).isUp()) {
+                members.get(p).suspect(PidSet.empty(), now);
+                touch(p);
+            }
+        }
+    }
+
+    /** The caller may change the links through any reference to the faults. */
+    private void noticeChangedLinks() {
+        if (linkState != faults.linkState()) {
+            disturbed();
+        }
+    }
+
     private void updateSuspicions() {
+        linkState = faults.linkState();
         silenceDue = Long.MAX_VALUE;
         for (int p = 0; p < n; p++) {
             if (pausedUntil[p] > now) {
@@ -315,6 +348,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      */
     public boolean advance(long limit) {
         settle();
+        noticeChangedLinks();
         long next = Math.min(agenda.first(), silenceDue);
         if (!happenings.isEmpty()) {
             next = Math.min(next, happenings.peek().at());
@@ -326,6 +360,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         while (!happenings.isEmpty() && happenings.peek().at() <= now) {
             happenings.poll().what().run();
         }
+        noticeChangedLinks();
         if (silenceDue <= now) {
             updateSuspicions();
         }
@@ -449,8 +484,6 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     @Override
     public Faults faults() {
-        // the caller may partition the network
-        disturbed();
         return faults;
     }
 

@@ -21,8 +21,8 @@ class SidelinedNodeTest {
     private record Delayed(long due, ScriptedGroup.Mail mail) {}
 
     private final ScriptedGroup group = new ScriptedGroup();
-    private final RoundPolicy without = group.policy;
-    private final RoundPolicy with = Policies.withRules(without, "0.8 + sideline");
+    private final RoundPolicy with = group.policy;
+    private final RoundPolicy without = Policies.withRules(with, "0.8");
     private final Deque<Delayed> delayed = new ArrayDeque<>();
     private long instance;
 
@@ -165,6 +165,26 @@ class SidelinedNodeTest {
                 .singleElement()
                 .asString()
                 .contains("p0");
+    }
+
+    @Test
+    void a_member_whose_algorithm_lacks_the_claims_warns_only_if_the_rule_was_asked_for() {
+        group.blueprint =
+                new GroupDefinition<>("test", 3, 2, Protocol.of(ToyLastVoting<Integer>::new), Integer.class, false);
+        group.mostInstances = 64;
+        group.policy = Policies.withRules(with, "0.8 + sideline");
+        group.start(0);
+        group.policy = with;
+        group.start(1, 2);
+        moveAway(0);
+
+        assertThat(load(5)).isBetween(300, 1_000);
+        assertThat(reportsTo(0) + reportsTo(1) + reportsTo(2)).isZero();
+        assertThat(group.notices)
+                .filteredOn(it -> it.contains("sidelines"))
+                .singleElement()
+                .asString()
+                .contains("p0", "sidelines nobody");
     }
 
     @Test

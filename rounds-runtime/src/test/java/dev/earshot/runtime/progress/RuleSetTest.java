@@ -31,6 +31,7 @@ class RuleSetTest {
         assertThat(words("0.7"))
                 .isEqualTo(words("0.6") + " timed-at-once late-repeats grace majority-pace memory window");
         assertThat(words("0.8")).isEqualTo(words("0.7").replace("window", "flow-control finish-phase"));
+        assertThat(words("default@0.10")).isEqualTo(words("0.8") + " sideline");
         assertThat(words("plain")).isEqualTo("synchronous-rounds liar-quorums retention unlearned-waits");
     }
 
@@ -45,6 +46,17 @@ class RuleSetTest {
     void the_default_rules_are_called_default() {
         assertThat(RuleSet.parse("default")).isEqualTo(RuleSet.DEFAULT);
         assertThat(RuleSet.parse("default - quiet")).isEqualTo(RuleSet.DEFAULT.without(QUIET));
+        assertThat(words("default - sideline")).isEqualTo(words("0.8"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RuleSet.parse("defaults"))
+                .withMessage("'defaults' is not understood");
+    }
+
+    @Test
+    void a_pinned_text_names_the_row_of_the_default() {
+        assertThat(Stream.of("default", "default-quiet", "default@0.10 - quiet", "0.8")
+                        .map(RuleSet::pinned))
+                .containsExactly("default@0.10", "default@0.10-quiet", "default@0.10 - quiet", "0.8");
     }
 
     @Test

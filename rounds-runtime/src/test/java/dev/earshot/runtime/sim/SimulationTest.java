@@ -7,6 +7,7 @@ import dev.earshot.runtime.faults.Clocks;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
@@ -55,6 +56,44 @@ class SimulationTest {
     @Test
     void two_rounds_take_two_messages_one_after_the_other() {
         assertThat(decided(three(fiveMillis(), 1000), List.of(1, 2, 3))).containsExactly(10L, 10L, 10L);
+    }
+
+    /** Rounds that wait for all four processes, for a second at most. */
+    private static Simulation<ToyOneThirdRule<Integer>> four(Faults faults, String rules) {
+        return new Simulation<>(
+                ONE_THIRD, 4, Policies.withRules(timeout(1000).withClosing(Policies.closing("all")), rules), faults, 0);
+    }
+
+    /** How many milliseconds p0 takes for an instance that begins at this second. */
+    private static long takes(Simulation<ToyOneThirdRule<Integer>> simulation, int second) {
+        long start = second * 1000 * MILLI;
+        simulation.at(start, () -> {});
+        while (simulation.advance(start)) {
+            assertThat(simulation.now()).isBetween(0L, start);
+        }
+        return decided(simulation, List.of(1, 1, 1, 1)).get(0) - start / MILLI;
+    }
+
+    @Test
+    void under_the_default_rules_a_process_that_is_silent_for_a_second_is_suspected() {
+        Simulation<ToyOneThirdRule<Integer>> byDefault = four(fiveMillis(), "default");
+        Simulation<ToyOneThirdRule<Integer>> never = four(fiveMillis(), "default");
+        Simulation<ToyOneThirdRule<Integer>> earlier = four(fiveMillis(), "0.8");
+        never.neverSuspect();
+        List.of(byDefault, never, earlier).forEach(simulation -> simulation.crash(3));
+
+        assertThat(takes(byDefault, 2)).isEqualTo(5);
+        assertThat(takes(never, 2)).isEqualTo(1000);
+        assertThat(takes(earlier, 2)).isEqualTo(1000);
+    }
+
+    @Test
+    void suspicion_follows_links_that_change_through_the_callers_own_faults() {
+        Faults faults = fiveMillis();
+        Simulation<ToyOneThirdRule<Integer>> simulation = four(faults, "default");
+        simulation.at(500 * MILLI, () -> faults.isolate(4, Pid.of(3)));
+
+        assertThat(takes(simulation, 2)).isEqualTo(5);
     }
 
     @Test

@@ -61,6 +61,8 @@ class SidelineTest {
                 Arguments.of("member.MemberSidelining", "onlyTells", false, "FOLLOWER_WITH_ONE_PEER"),
                 Arguments.of("sideline.Complaints", "needsRelay", false, "CUT_LINK"),
                 Arguments.of("sideline.LatenessDetector", "mayBeDraining", false, "BACKLOG_NEAR_THE_CAPACITY"),
+                Arguments.of("recovery.FlowControl", "isCutOff", false, "SLOWER_MEMBER_AFTER_AN_OUTAGE"),
+                Arguments.of("recovery.FlowControl", "isCutOff", true, "DISTANT_COORDINATOR_AFTER_AN_OUTAGE"),
                 Arguments.of("sideline.Sidelining", "isGroupMixed", false, "FOLLOWER_WITH_OTHER_RULES"),
                 Arguments.of("sideline.ConsensusOnInputs", "isClaimedBy", true, "COMMIT_WITH_A_DISTANT_VOTER"));
     }

@@ -60,6 +60,28 @@ public enum SidelineWitness {
                     .isEmpty();
         }
     },
+    /** Sidelining p0 while it works off its backlog would make each instance cost more, also for p0, which would stay behind. */
+    SLOWER_MEMBER_AFTER_AN_OUTAGE {
+        @Override
+        boolean passesUnder(String rules) {
+            return afterOutage(rules) < 1.5 * afterOutage("0.8") + 0.01;
+        }
+
+        private double afterOutage(String rules) {
+            String[] lines = {
+                "delay: uniform(1ms, 20ms)", "compute: 5ms + p0 10ms", "order: fifo", "partition: p0 | p1 | p2@10s..25s"
+            };
+            return group(rules, "Paxos", 3, PidSet.empty(), lines).load(19, 140).latency(90, 120);
+        }
+    },
+    /** The backlog of an outage is no lasting excuse, however long the outage was. */
+    DISTANT_COORDINATOR_AFTER_AN_OUTAGE {
+        @Override
+        boolean passesUnder(String rules) {
+            String[] lines = {"delay: 2ms + p0 <-> all 300ms", "partition: p0 | p1 | p2@5s..65s"};
+            return group(rules, "LastVoting", 3, P0, lines).load(20, 200).latency(190, 198) < 0.02;
+        }
+    },
     /** As soon as p1 is suspected, p0 coordinates again. Passing through its phase would cost a further round trip. */
     NEEDED_AGAIN {
         @Override
@@ -103,7 +125,7 @@ public enum SidelineWitness {
         }
     };
 
-    static final String ON = "0.8 + sideline";
+    static final String ON = "default";
 
     private static final PidSet P0 = PidSet.of(Pid.of(0));
 

@@ -85,10 +85,14 @@ class UnhelpedRunsTest {
         }
 
         Measurements under(String rules) {
+            return under(rules, "auto");
+        }
+
+        /** The study's own line on suspicion comes later, and so wins. */
+        private Measurements under(String rules, String suspectAfter) {
+            Stream<String> first = Stream.of("rules: " + rules, "suspect-after: " + suspectAfter);
             Setting setting = Schedules.setting(
-                    algorithm,
-                    n,
-                    Stream.concat(lines.stream(), Stream.of("rules: " + rules)).toArray(String[]::new));
+                    algorithm, n, Stream.concat(first, lines.stream()).toArray(String[]::new));
             return new SimulatedRun<>(setting.protocol(), setting.parameters(), seed, null).run();
         }
 
@@ -105,7 +109,7 @@ class UnhelpedRunsTest {
         }
 
         boolean differsFromPlainRounds(String rules, Measurements measured) {
-            Measurements plain = under(reference(RuleSet.parse(rules)));
+            Measurements plain = under(reference(RuleSet.parse(rules)), RuleSet.suspectsUnder(rules) ? "1s" : "never");
             assertThat(plain.origins().overridden()).as("%s", this).isZero();
             return !latencies(plain).equals(latencies(measured));
         }
@@ -149,7 +153,7 @@ class UnhelpedRunsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"0.8", "0.8 - quiet - telling", "0.7"})
+    @ValueSource(strings = {"default", "default - quiet - telling", "0.8", "0.7"})
     void so_do_many_also_under_other_rules(String rules) {
         assertThat(unexplained(rules, 700, UnhelpedRunsTest::isHelped)).isEmpty();
     }
