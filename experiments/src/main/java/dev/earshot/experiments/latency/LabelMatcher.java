@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class LabelMatcher {
     private static final int SHOWN = 12;
     private static final Pattern CAMEL_CASE = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
-    private static final Pattern MARKS = Pattern.compile("\\p{M}|\\e\\[[0-9;]*m");
+    private static final Pattern MARKS = Pattern.compile("\\p{M}|(\\e|^)\\[[0-9;]*m");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     private LabelMatcher() {}

@@ -374,7 +374,7 @@ class VerifyMojoTest {
         VerifyMojo mojo = mojo();
         mojo.failIfNoProtocols = true;
         Path out = Files.createDirectories(project.resolve("out"));
-        Files.writeString(out.resolve("earshot.html"), "all proved");
+        Files.writeString(out.resolve("earshot.html"), "<title>All is proved · Earshot</title>");
         Files.writeString(out.resolve("notes.html"), "mine");
 
         assertThatThrownBy(mojo::execute).hasMessageStartingWith("there is no protocol in");
