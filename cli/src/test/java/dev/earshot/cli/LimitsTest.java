@@ -122,6 +122,8 @@ class LimitsTest {
         assertThat(Ran.in(folder, run.split(" ", -1)).exit()).isZero();
         assertThat(folder.resolve("out/runs.csv")).hasContent(runs);
 
+        // else the grown file would first be copied, as an edited result
+        Files.delete(folder.resolve("out/.earshot-written-1"));
         for (long bytes : new long[] {5 << 20, 2_000_000_001L}) {
             grow("out/runs.csv", bytes);
             refused(run, ", which is the limit");

@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +36,7 @@ final class StudyFiles {
 
     private final Console console;
     private final Path folder;
-    private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final Map<String, String> hashes = new TreeMap<>();
     private final Set<String> written = new HashSet<>(TABLES);
 
     /** @param folder as the user named it */

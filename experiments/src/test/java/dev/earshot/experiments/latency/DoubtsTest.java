@@ -103,8 +103,8 @@ class DoubtsTest {
                         + " the option 'zeros lost' or 'zeros kept'");
     }
 
-    private void stored(String form, String options) {
-        DelayFile.open(form + "(d, " + options + ")", folder, DelayFileRules.STORED_STUDY)
+    private DelayFile.Reading stored(String form, String options) {
+        return DelayFile.open(form + "(d, " + options + ")", folder, DelayFileRules.STORED_STUDY)
                 .read()
                 .apply(3);
     }
