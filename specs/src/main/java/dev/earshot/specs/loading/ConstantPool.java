@@ -18,17 +18,27 @@ import java.util.Set;
  * files of any version.
  */
 public final class ConstantPool {
+    private static final int INTEGER = 3;
+    private static final int FLOAT = 4;
+    private static final int LONG = 5;
+    private static final int DOUBLE = 6;
     private static final int CLASS = 7;
     private static final int STRING = 8;
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
     private static final int METHOD_HANDLE = 15;
+    private static final int METHOD_TYPE = 16;
+    private static final int DYNAMIC = 17;
     private static final int INVOKE_DYNAMIC = 18;
     private static final int UTF8 = 1;
     private static final byte LDC = 0x12;
     private static final byte LDC_W = 0x13;
     private static final byte INVOKESTATIC = (byte) 0xb8;
+
+    private final int[] tags;
+    /** The bits of a number, or the kind of a method handle. */
+    private final long[] numbers;
 
     private final String[] texts;
     private final int[] classes;
@@ -41,6 +51,7 @@ public final class ConstantPool {
     /** For a method handle, the index of its reference; for a dynamic call, the number of its bootstrap method. */
     private final int[] targets;
 
+    private final List<String> interfaces = new ArrayList<>();
     private final String own;
     private final String superclass;
     private final byte[] members;
@@ -53,6 +64,8 @@ public final class ConstantPool {
         int length = in.available();
         in.skipBytes(8);
         int count = in.readUnsignedShort();
+        tags = new int[count];
+        numbers = new long[count];
         texts = new String[count];
         classes = new int[count];
         strings = new int[count];
@@ -61,6 +74,7 @@ public final class ConstantPool {
         targets = new int[count];
         for (int i = 1; i < count; i++) {
             int tag = in.readUnsignedByte();
+            tags[i] = tag;
             if (tag == UTF8) {
                 texts[i] = in.readUTF();
             } else if (tag == CLASS) {
@@ -75,15 +89,19 @@ public final class ConstantPool {
                 memberNames[i] = in.readUnsignedShort();
                 descriptors[i] = in.readUnsignedShort();
             } else if (tag == METHOD_HANDLE) {
-                in.skipBytes(1);
+                numbers[i] = in.readUnsignedByte();
                 targets[i] = in.readUnsignedShort();
-            } else if (tag == INVOKE_DYNAMIC) {
+            } else if (tag == INVOKE_DYNAMIC || tag == DYNAMIC) {
                 targets[i] = in.readUnsignedShort();
                 descriptors[i] = in.readUnsignedShort();
+            } else if (tag == INTEGER || tag == FLOAT) {
+                numbers[i] = in.readInt();
+            } else if (tag == LONG || tag == DOUBLE) {
+                // it takes two places
+                numbers[i++] = in.readLong();
             } else {
-                in.skipBytes(size(tag));
-                // a long or a double takes two places
-                i += tag == 5 || tag == 6 ? 1 : 0;
+                // a method type, a module or a package
+                descriptors[i] = in.readUnsignedShort();
             }
         }
         end = length - in.available();
@@ -93,7 +111,9 @@ public final class ConstantPool {
         superclass = above == 0 ? "" : className(above);
         used.add(above);
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            used.add(in.readUnsignedShort());
+            int implemented = in.readUnsignedShort();
+            used.add(implemented);
+            interfaces.add(className(implemented));
         }
         members = in.readAllBytes();
     }
@@ -171,6 +191,16 @@ public final class ConstantPool {
         return superclass;
     }
 
+    /** The interfaces that the class declares. */
+    List<String> interfaces() {
+        return List.copyOf(interfaces);
+    }
+
+    /** The table of fields (4.5), which that of methods follows. */
+    DataInputStream fields() {
+        return stream(members);
+    }
+
     /** The table of methods (4.6). */
     DataInputStream methods() throws IOException {
         DataInputStream in = stream(members);
@@ -201,9 +231,9 @@ public final class ConstantPool {
 
     /** The method that the lambda of a dynamic call site runs; none if the site has no method handle. */
     MethodCode.Member implementation(int site) throws IOException {
-        for (int handle : handlesOf(targets[site])) {
-            if (references.containsKey(handle)) {
-                return member(handle);
+        for (int argument : bootstrap(targets[site]).stream().skip(1).toList()) {
+            if (tags[argument] == METHOD_HANDLE) {
+                return member(targets[argument]);
             }
         }
         return MethodCode.Member.NONE;
@@ -214,22 +244,55 @@ public final class ConstantPool {
         return texts[descriptors[descriptors[site]]];
     }
 
-    /** The indices of the references that a bootstrap method gets as handles (4.7.23). */
-    private List<Integer> handlesOf(int bootstrap) throws IOException {
-        List<Integer> handles = new ArrayList<>();
+    /** What the entry with this index stands for, unless it is a field or method. */
+    Operand operand(int index) throws IOException {
+        return switch (tags[index]) {
+            case INTEGER -> new Operand.Literal('I', Long.toString(numbers[index]));
+            case FLOAT -> new Operand.Literal('F', Long.toString(numbers[index]));
+            case LONG -> new Operand.Literal('J', Long.toString(numbers[index]));
+            case DOUBLE -> new Operand.Literal('D', Long.toString(numbers[index]));
+            case STRING -> new Operand.Literal('"', texts[strings[index]]);
+            case CLASS -> new Operand.Descriptor(descriptorOf(className(index)));
+            case METHOD_TYPE -> new Operand.Descriptor(texts[descriptors[index]]);
+            case METHOD_HANDLE -> access(Operand.Use.values()[(int) numbers[index] - 1], targets[index]);
+            case DYNAMIC, INVOKE_DYNAMIC -> {
+                List<Operand> bootstrap = new ArrayList<>();
+                for (int part : bootstrap(targets[index])) {
+                    bootstrap.add(operand(part));
+                }
+                yield new Operand.CallSite(
+                        texts[memberNames[descriptors[index]]], descriptorOfSite(index), List.copyOf(bootstrap));
+            }
+            default -> throw new IOException("entry " + index + " of the constant pool is not a constant");
+        };
+    }
+
+    /** This use of the field or method with this index. */
+    Operand.Access access(Operand.Use use, int index) throws IOException {
+        MethodCode.Member member = member(index);
+        return new Operand.Access(use, member.owner().replace('.', '/'), member.name(), member.descriptor());
+    }
+
+    private static String descriptorOf(String className) {
+        return className.startsWith("[") ? className : "L" + className + ";";
+    }
+
+    /** The indices of a bootstrap method and of its arguments (4.7.23). */
+    private List<Integer> bootstrap(int bootstrap) throws IOException {
+        List<Integer> parts = new ArrayList<>();
         DataInputStream in = attribute("BootstrapMethods").orElse(null);
         if (in == null || bootstrap >= in.readUnsignedShort()) {
-            return handles;
+            return parts;
         }
         for (int skipped = 0; skipped < bootstrap; skipped++) {
             in.skipBytes(2);
             in.skipBytes(2 * in.readUnsignedShort());
         }
-        in.skipBytes(2);
+        parts.add(in.readUnsignedShort());
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            handles.add(targets[in.readUnsignedShort()]);
+            parts.add(in.readUnsignedShort());
         }
-        return handles;
+        return parts;
     }
 
     /** The string constants that are the last argument of a static method of this name. It decodes no code, so it misses none. */
@@ -314,13 +377,5 @@ public final class ConstantPool {
             }
         }
         return text.length();
-    }
-
-    private static int size(int tag) {
-        return switch (tag) {
-            case 5, 6 -> 8;
-            case 3, 4, 17 -> 4;
-            default -> 2;
-        };
     }
 }

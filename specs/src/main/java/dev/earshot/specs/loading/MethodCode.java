@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param catches whether it has an exception handler
  */
 record MethodCode(int access, String name, String descriptor, List<Instruction> code, int line, boolean catches) {
-    private static final int SYNTHETIC = 0x1000;
+    static final int SYNTHETIC = 0x1000;
 
     private static final int LDC = 0x12;
     private static final int LDC_W = 0x13;
@@ -129,7 +129,7 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
     }
 
     /** Reads a table of attributes, and returns the content of the one with this name. */
-    private static byte @Nullable [] attribute(String name, DataInputStream in, ConstantPool pool) throws IOException {
+    static byte @Nullable [] attribute(String name, DataInputStream in, ConstantPool pool) throws IOException {
         byte[] found = null;
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             boolean isWanted = name.equals(pool.text(in.readUnsignedShort()));
@@ -139,7 +139,7 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
         return found;
     }
 
-    private static int length(ByteBuffer bytes, int at) {
+    static int length(ByteBuffer bytes, int at) {
         int opcode = Byte.toUnsignedInt(bytes.get(at));
         int table = tableOf(at);
         int length = switch (opcode) {
@@ -152,7 +152,7 @@ record MethodCode(int access, String name, String descriptor, List<Instruction> 
     }
 
     /** The table of a switch begins at a multiple of four, with its default target. */
-    private static int tableOf(int at) {
+    static int tableOf(int at) {
         return (at + 4) & ~3;
     }
 
