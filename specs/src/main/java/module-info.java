@@ -39,6 +39,7 @@ open module dev.earshot.specs {
             dev.earshot.verifier;
     exports dev.earshot.specs.output to
             dev.earshot.cli,
+            dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.parameters to
             dev.earshot.cli,

@@ -31,7 +31,8 @@ public abstract class RoundProcess<I, O> {
      * Says which versions of a deployed algorithm may share a group and its journals. A class without it has revision
      * 0; a subclass inherits it unless it has its own. Proofs and simulations ignore it.
      *
-     * <p>Two versions of one revision must behave alike in a few fixed runs. Two revisions work together only if the
+     * <p>Two versions of one revision must have the same instructions and constructor arguments; comments, claims
+     * and {@link Round#enough} do not count. Two revisions work together only if the
      * later one {@linkplain #compatibleFrom says so}. State, messages, inputs and results must have the same layout in
      * any case.
      */
@@ -47,14 +48,14 @@ public abstract class RoundProcess<I, O> {
         int value();
 
         /**
-         * The earliest revision whose members and journals this one accepts, although they behave differently; it
+         * The earliest revision whose members and journals this one accepts, although their code differs; it
          * accepts all between too. Earshot does not check that such a mixed group is safe.
          */
         int compatibleFrom() default NONE;
 
         /**
-         * Whether the fixed runs and the final fields are compared. Switch that off for code that has side effects, or
-         * that depends on hash order; then only the revision tells versions apart.
+         * Whether members and clients execute a few fixed runs at their start, and compare the outcome. Switch that off
+         * for code that has side effects, or that depends on hash order. Instructions are compared in any case.
          */
         boolean compareBehaviour() default true;
     }

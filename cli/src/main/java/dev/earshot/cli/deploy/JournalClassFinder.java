@@ -44,7 +44,7 @@ final class JournalClassFinder {
         }
     }
 
-    /** The codecs for a journal with this identity; empty if its classes are missing or do not fit. */
+    /** The codecs for a journal with this identity; empty if its classes are missing or cannot read it. */
     Optional<JournalCodecs> codecs(Identity stored) {
         Map<String, String> entries = stored.entries();
         String name = entries.getOrDefault("algorithm", "");
@@ -82,10 +82,11 @@ final class JournalClassFinder {
         Protocol<?> protocol = Protocols.load(type, new ParameterOption(parameters).values(type, n), n);
         Identity here = Identity.of(entries.getOrDefault("group", ""), n, groups, protocol, values);
         difference = here.difference(stored);
-        if (difference.isPresent()) {
+        // a member would refuse other instructions, but they read the values alike
+        if (here.differenceForReader(stored).isPresent()) {
             return Optional.empty();
         }
-        note = here.note(stored);
+        note = difference.isEmpty() ? here.note(stored) : Optional.empty();
         fields = protocol.fields().names();
         return Optional.of(JournalCodecs.of(protocol, values));
     }

@@ -77,10 +77,18 @@ enum FrozenGroup {
     }
 
     JournalFile<?> open(int process, Disk disk) {
+        return open(process, disk, identity());
+    }
+
+    Identity identity() {
+        return IDENTITIES.computeIfAbsent(this, key -> Identity.of(groupName(), 3, groups, protocol(), values));
+    }
+
+    JournalFile<?> open(int process, Disk disk, Identity identity) {
         Protocol<?> protocol = protocol();
         return new JournalFile<>(
                 disk,
-                IDENTITIES.computeIfAbsent(this, key -> Identity.of(groupName(), 3, groups, protocol, values)),
+                identity,
                 ProcessContext.of(protocol, 3, Pid.of(process), RoundPolicy.timeout(Duration.ofSeconds(1))),
                 JournalCodecs.of(protocol, values),
                 1000,

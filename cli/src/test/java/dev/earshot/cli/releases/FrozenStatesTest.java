@@ -118,6 +118,8 @@ class FrozenStatesTest {
         Map<String, String> entries = new HashMap<>(identity.entries());
         // the constants are compared only beside equal class files, and only if both sides state them
         entries.keySet().removeAll(Set.of("classes", "text", "constants"));
+        // these hellos are older than the hash of instructions
+        entries.keySet().removeAll(Set.of("instructions-1", "methods-1", "fields-1"));
         return entries;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.specs.DecidingProcess;
@@ -13,6 +14,7 @@ import dev.earshot.specs.Round;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -147,6 +149,24 @@ class JournalCommandTest {
 
         assertThat(later.exit()).isEqualTo(2);
         assertThat(later.out()).contains("has format 5, written by Earshot 0.2.0", " sound=2 misfit=1 ");
+    }
+
+    @Test
+    void a_journal_of_other_instructions_does_not_fit_and_is_shown_all_the_same() throws IOException {
+        Identity own = FrozenGroup.VOTES.identity();
+        String edited = new String(own.bytes(), StandardCharsets.ISO_8859_1)
+                .replace(own.entries().getOrDefault("instructions-1", "?"), "0123456789abcdef");
+        Identity other = Identity.read(edited.getBytes(StandardCharsets.ISO_8859_1));
+        try (FileDisk disk = new FileDisk(FrozenGroup.VOTES.unpack(2, folder).resolve("p0"))) {
+            JournalFile<?> file = FrozenGroup.VOTES.open(0, disk, other);
+            file.of(0).result(900, 3, 424_242);
+            file.keep();
+        }
+
+        CommandResult answer = journal("votes/p0", "--all");
+
+        assertThat(answer.exit()).isEqualTo(2);
+        assertThat(answer.out()).contains("misfit\n", "the algorithm has other instructions here and there", "424242");
     }
 
     @Test

@@ -229,7 +229,7 @@ public final class Client implements AutoCloseable {
         String who = "p" + p + " at " + where.host() + ":" + where.clientPort();
         Optional<String> difference;
         try {
-            difference = wire.own().difference(greeting.identity());
+            difference = wire.own().differenceForReader(greeting.identity());
         } catch (MalformedException e) {
             throw new RefusedException(
                     who + " is not a member: " + e.getMessage() + "; check that no other program uses this port");

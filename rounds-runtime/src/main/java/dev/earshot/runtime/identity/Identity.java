@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the members, clients and journals of a group must share: names, parameters, the shapes of values, behaviour and
- * the declared revision. No compiler or comment changes any of these. The hash of the class files goes along as a note.
- * Immutable.
+ * the declared revision. Members and journals must also share instructions and constructor arguments. No comment or claim
+ * changes any of these. Immutable. {@code docs/formats/identity.md} has the stored form.
  */
 public final class Identity {
     /** The most bytes that a stored form may have. */
@@ -53,7 +53,8 @@ public final class Identity {
      * The identity of this many groups of the same n members. It runs the algorithm, so make it once.
      *
      * @param values what the type parameter of the algorithm stands for
-     * @throws ProtocolException if inputs, messages or results cannot be written as bytes, or the revision is invalid
+     * @throws ProtocolException if inputs, messages or results cannot be written as bytes, if the revision is invalid, or
+     *     if there is none and a class file cannot be read
      */
     public static Identity of(String group, int n, int groups, Protocol<?> protocol, Class<?> values) {
         // the application may have set up its logging since it loaded the algorithm
@@ -89,16 +90,17 @@ public final class Identity {
                 ? BehaviourHash.of(protocol, n, values, Duration.ofSeconds(BehaviourHash.PATIENCE_SECONDS))
                 : BehaviourHash.unknown("its @Revision says so");
         entries.put(behaviour.getKey(), behaviour.getValue());
-        List<String> constants = isCompared ? constants(protocol) : List.of();
+        List<ProcessConstants.Constant> fields = ProcessConstants.madeBy(protocol::make);
+        List<String> constants = isCompared ? finals(fields) : List.of();
         if (!constants.isEmpty()) {
             entries.put(IdentityKeys.CONSTANTS, TypeLayouts.joined(constants.stream()));
         }
+        InstructionHash.put(protocol, types, fields, entries);
         return new Identity(entries);
     }
 
-    /** The fixed runs show the initial state and the handovers, but may never reach the code that reads a final field. */
-    private static List<String> constants(Protocol<?> protocol) {
-        return ProcessConstants.madeBy(protocol::make).stream()
+    private static List<String> finals(List<ProcessConstants.Constant> fields) {
+        return fields.stream()
                 .filter(constant -> constant.kind() == ProcessConstants.Kind.FINAL)
                 .map(ProcessConstants.Constant::text)
                 .sorted()
@@ -206,6 +208,16 @@ public final class Identity {
         return IdentityDiff.first(this, other);
     }
 
+    /**
+     * Like {@link #difference}, for a side that takes no steps and only reads or writes values, as a client does. It
+     * needs neither the same instructions nor the same constructor arguments.
+     */
+    public Optional<String> differenceForReader(Identity other) {
+        Map<String, String> compared = new LinkedHashMap<>(entries);
+        compared.keySet().removeAll(List.of(IdentityKeys.INSTRUCTIONS, IdentityKeys.FIELDS));
+        return new Identity(compared).difference(other);
+    }
+
     /** What an operator may want to know of another identity that has no {@linkplain #difference difference}. */
     public Optional<String> note(Identity other) {
         return IdentityDiff.note(this, other);
@@ -217,11 +229,6 @@ public final class Identity {
      */
     public boolean isComplete() {
         return has(IdentityKeys.STATE);
-    }
-
-    /** Why it has no hash of the algorithm's behaviour; empty if it has one. */
-    public Optional<String> missingBehaviour() {
-        return Optional.ofNullable(entries.get(IdentityKeys.NO_BEHAVIOUR));
     }
 
     int revision() {

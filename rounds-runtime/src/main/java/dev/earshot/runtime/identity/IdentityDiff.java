@@ -29,6 +29,8 @@ final class IdentityDiff {
                 .or(all::revisions)
                 .or(all::shapes)
                 .or(all::cases)
+                .or(all::instructions)
+                .or(all::fields)
                 .or(all::behaviour)
                 .or(all::constants);
     }
@@ -39,7 +41,7 @@ final class IdentityDiff {
             return Optional.of("has revision " + there.revision() + " of the algorithm, not " + here.revision()
                     + "; they are declared compatible");
         }
-        if (here.get(IdentityKeys.CLASSES).equals(there.get(IdentityKeys.CLASSES))) {
+        if (haveInstructions(here, there) || here.get(IdentityKeys.CLASSES).equals(there.get(IdentityKeys.CLASSES))) {
             return Optional.empty();
         }
         String compared = "shapes and behaviour are the same";
@@ -51,6 +53,11 @@ final class IdentityDiff {
         }
         return Optional.of("has other class files (" + shown(there.get(IdentityKeys.CLASSES)) + ", not "
                 + shown(here.get(IdentityKeys.CLASSES)) + "); " + compared);
+    }
+
+    /** Earshot 0.9.0 and earlier record none. */
+    private static boolean haveInstructions(Identity here, Identity there) {
+        return here.has(IdentityKeys.INSTRUCTIONS) && there.has(IdentityKeys.INSTRUCTIONS);
     }
 
     private Optional<String> names() {
@@ -120,20 +127,45 @@ final class IdentityDiff {
                         + " members are upgraded");
     }
 
+    private Optional<String> instructions() {
+        if (isRevised() || !differs(IdentityKeys.INSTRUCTIONS)) {
+            return Optional.empty();
+        }
+        String where = InstructionHash.firstDifference(here.get(IdentityKeys.METHODS), there.get(IdentityKeys.METHODS))
+                .map(name -> ", first in " + shown(name))
+                .orElse("");
+        return Optional.of("the algorithm has other instructions here and there" + where + "; use the same build. If"
+                + " the two are safe in one group, as after a refactoring or with another compiler, declare "
+                + compatibleRevision() + ". " + newGroup());
+    }
+
+    private Optional<String> fields() {
+        if (isRevised() || !differs(IdentityKeys.FIELDS)) {
+            return Optional.empty();
+        }
+        return Optional.of(contrast("a new process has", here.get(IdentityKeys.FIELDS), there.get(IdentityKeys.FIELDS))
+                + "; construct the algorithm with the same arguments. If the two are safe in one group, declare "
+                + compatibleRevision() + ". " + newGroup());
+    }
+
+    private String newGroup() {
+        return "If not, declare @RoundProcess.Revision(" + (here.revision() + 1L) + ") and start a new group";
+    }
+
     private Optional<String> behaviour() {
         if (isRevised() || !differs(IdentityKeys.BEHAVIOUR)) {
             return Optional.empty();
         }
         int place = BehaviourHash.firstDifference(here.get(IdentityKeys.BEHAVIOUR), there.get(IdentityKeys.BEHAVIOUR));
-        String advice = differs(IdentityKeys.CLASSES)
+        String advice = differs(IdentityKeys.CLASSES) && !haveInstructions(here, there)
                 ? "; use the same algorithm or, if the two are safe in one group, declare " + compatibleRevision()
-                : ", although its class files are the same; give it the same constants and settings or, if it depends"
+                : ", although its instructions are the same; give it the same constants and settings or, if it depends"
                         + " on something like hash order, declare @RoundProcess.Revision(value = " + here.revision()
                         + ", compareBehaviour = false)";
         return Optional.of("the algorithm behaves differently here and there, " + where(place) + advice);
     }
 
-    /** Other class files may have renamed a constant, or moved it into the code, so only their behaviour counts. */
+    /** For a side without instructions. Other class files may have renamed a constant, or moved it into the code. */
     private Optional<String> constants() {
         if (differs(IdentityKeys.CLASSES) || !differs(IdentityKeys.CONSTANTS)) {
             return Optional.empty();
@@ -141,7 +173,7 @@ final class IdentityDiff {
         return Optional.of(
                 contrast("the constants are", here.get(IdentityKeys.CONSTANTS), there.get(IdentityKeys.CONSTANTS))
                         + "; construct the algorithm with the same arguments or, if the two are safe in one group,"
-                        + " declare @RoundProcess.Revision(value = " + here.revision() + ", compareBehaviour = false)");
+                        + " declare " + compatibleRevision());
     }
 
     private String where(int place) {

@@ -18,9 +18,15 @@ final class IdentityKeys {
     static final String MESSAGES = "messages";
     static final String INPUT = "input";
     static final String RESULT = "result";
+    /** The hash of the instructions that can run. Another recipe gets another key, and is stored beside this one. */
+    static final String INSTRUCTIONS = "instructions-1";
+    /** The names of the parts of those instructions, with short hashes, for messages only. */
+    static final String METHODS = "methods-1";
+    /** The values of all fields of a new process, other than parameters. */
+    static final String FIELDS = "fields-1";
     /** The hashes of the frozen runs. Another recipe gets another key, and is stored beside this one. */
     static final String BEHAVIOUR = "behaviour-1";
-    /** The values of the final fields of a process; absent if it has none, or if its behaviour is not to be compared. */
+    /** The final fields, for a side without {@link #FIELDS}; absent if there are none, or behaviour is not compared. */
     static final String CONSTANTS = "constants";
     /** Why an identity has no such hashes. */
     static final String NO_BEHAVIOUR = "no-behaviour";

@@ -128,7 +128,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 random,
                 notices::complain);
         refuseIfWentBack();
-        warnOfMissingBehaviour(blueprint.protocol.type());
         if (context.rules().has(RuntimeRule.SIDELINE) && context.sidelining() == null) {
             notices.warn(
                     "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
@@ -195,15 +194,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         if (links.isAdmitted()) {
             groups.admit(links.bar(), links.barred());
             journal.ifPresent(this::recover);
-        }
-    }
-
-    private void warnOfMissingBehaviour(Class<?> algorithm) {
-        RoundProcess.Revision declared = algorithm.getAnnotation(RoundProcess.Revision.class);
-        if (declared == null || declared.compareBehaviour()) {
-            identity.missingBehaviour()
-                    .ifPresent(reason -> notices.warn("cannot compare the behaviour of its algorithm with that of its"
-                            + " peers and its journal, since " + reason));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -80,14 +81,20 @@ class ConstantsIdentityTest {
                 .isEqualTo(MORE_PATIENT.entries().get("behaviour-1"));
         assertThat(PATIENT.difference(of(() -> new Waiting(5_000)))).isEmpty();
         assertThat(PATIENT.difference(Identity.read(MORE_PATIENT.bytes())))
+                .contains("a new process has `patience = 5000; initially waited = 0` here and `patience = 6000;"
+                        + " initially waited = 0` there; construct the algorithm with the same arguments. If the two are"
+                        + " safe in one group, declare @RoundProcess.Revision(value = 1, compatibleFrom = 0) on the newer"
+                        + " one. If not, declare @RoundProcess.Revision(1) and start a new group");
+        assertThat(PATIENT.difference(StoredForms.withoutInstructions(MORE_PATIENT)))
                 .contains("the constants are `patience = 5000` here and `patience = 6000` there; construct the"
                         + " algorithm with the same arguments or, if the two are safe in one group, declare"
-                        + " @RoundProcess.Revision(value = 0, compareBehaviour = false)");
+                        + " @RoundProcess.Revision(value = 1, compatibleFrom = 0) on the newer one");
     }
 
     @Test
     void a_member_or_journal_of_a_release_without_the_entry_still_fits() {
-        Identity earlier = edited(PATIENT, entries -> entries.remove("constants"));
+        Identity earlier =
+                edited(StoredForms.withoutInstructions(MORE_PATIENT), entries -> entries.remove("constants"));
 
         assertThat(PATIENT.difference(earlier)).isEmpty();
         assertThat(earlier.difference(PATIENT)).isEmpty();
@@ -95,16 +102,71 @@ class ConstantsIdentityTest {
     }
 
     @Test
-    void other_class_files_may_rename_a_constant() {
-        Identity renamed =
-                edited(PATIENT, entries -> entries.putAll(Map.of("classes", "0", "constants", "limit = 5000")));
+    void without_instructions_other_class_files_may_rename_a_constant() {
+        Identity renamed = edited(
+                StoredForms.withoutInstructions(PATIENT),
+                entries -> entries.putAll(Map.of("classes", "0", "constants", "limit = 5000")));
 
         assertThat(PATIENT.difference(renamed)).isEmpty();
     }
 
     @Test
-    void the_author_can_switch_the_comparison_off() {
+    void a_constant_is_compared_even_if_behaviour_is_not() {
         assertThat(of(() -> new Uncompared(1)).difference(of(() -> new Uncompared(2))))
+                .isPresent();
+    }
+
+    /** An application with an algorithm as an inner class. */
+    static final class Application {
+        final String member;
+        final int limit;
+        final IntPredicate isRare;
+
+        Application(String member, int limit, IntPredicate isRare) {
+            this.isRare = isRare;
+            this.member = member;
+            this.limit = limit;
+        }
+
+        Identity identity() {
+            return Identity.of("g", 3, 1, Protocol.of(() -> new Limited(), spec -> {}), Integer.class);
+        }
+
+        final class Limited extends Waiting {
+            Limited() {
+                super(0);
+            }
+
+            @Override
+            protected void init(Integer input) {
+                waited = input == limit || isRare.test(input) ? 1 : 0;
+            }
+        }
+    }
+
+    private interface Rare {
+        static IntPredicate test() {
+            return input -> input == 100_003;
+        }
+    }
+
+    private interface Rarer {
+        static IntPredicate test() {
+            return input -> input == 100_004;
+        }
+    }
+
+    @Test
+    void of_the_object_around_an_algorithm_only_the_fields_count_that_it_reads() {
+        Identity first = new Application("p0", 100_001, Rare.test()).identity();
+
+        assertThat(first.difference(new Application("p1", 100_001, Rare.test()).identity()))
                 .isEmpty();
+        assertThat(first.difference(new Application("p0", 100_002, Rare.test()).identity())
+                        .orElseThrow())
+                .contains("Application.this.limit = 100002");
+        assertThat(first.difference(new Application("p0", 100_001, Rarer.test()).identity())
+                        .orElseThrow())
+                .contains("first in a lambda of Rare;");
     }
 }

@@ -42,6 +42,11 @@ class IdentityTest {
         return Identity.of("g", n, 1, Protocol.of(algorithm, Map.of()), values);
     }
 
+    /** As Earshot 0.9.0 made it, without instructions. */
+    private static Identity earlier(Class<?> algorithm, int n, Class<?> values) {
+        return StoredForms.withoutInstructions(of(algorithm, n, values));
+    }
+
     /** Also checks that the verdict is the same from the other side, and after storing. */
     private static Optional<String> difference(Identity here, Identity there) {
         Optional<String> difference = here.difference(Identity.read(there.bytes()));
@@ -54,9 +59,11 @@ class IdentityTest {
     }
 
     @Test
-    void other_code_and_claims_with_the_same_behaviour_are_only_a_note() {
-        Identity rewritten = of(Variants.Rewritten.Vote.class);
+    void other_code_with_the_same_behaviour_is_refused_unless_a_side_has_no_instructions() {
+        Identity rewritten = earlier(Variants.Rewritten.Vote.class, 4, Integer.class);
 
+        assertThat(difference(ORIGINAL, of(Variants.Rewritten.Vote.class)).orElseThrow())
+                .startsWith("the algorithm has other instructions here and there");
         assertThat(difference(ORIGINAL, rewritten)).isEmpty();
         assertThat(ORIGINAL.note(rewritten))
                 .contains("has other class files (" + fingerprint(Variants.Rewritten.Vote.class) + ", not "
@@ -65,11 +72,11 @@ class IdentityTest {
     }
 
     @Test
-    void a_threshold_is_noticed_with_its_round_where_it_differs_at_this_n() {
+    void without_instructions_a_threshold_is_noticed_with_its_round_where_it_differs_at_this_n() {
         for (int n : new int[] {2, 4, 5, 16, 17, 200}) {
             assertThat(difference(
                             of(Variants.OtherThreshold.Vote.class, n, String.class),
-                            of(Variants.Original.Vote.class, n, String.class)))
+                            earlier(Variants.Original.Vote.class, n, String.class)))
                     .as("n = %d", n)
                     .isEqualTo(Optional.of("the algorithm behaves differently here and there, first in round Decide;"
                                     + " use the same algorithm or, if the two are safe in one group, declare"
@@ -79,8 +86,9 @@ class IdentityTest {
     }
 
     @Test
-    void another_initial_state_is_noticed() {
-        assertThat(difference(of(Variants.OtherStart.Vote.class), ORIGINAL).orElseThrow())
+    void without_instructions_another_initial_state_is_noticed() {
+        assertThat(difference(earlier(Variants.OtherStart.Vote.class, 4, Integer.class), ORIGINAL)
+                        .orElseThrow())
                 .startsWith("the algorithm behaves differently here and there, first in init;");
     }
 
@@ -237,7 +245,7 @@ class IdentityTest {
                         + " compatible from 0; use one revision, or start the later one as a new group");
         Identity incompatible = of(Variants.Incompatible.Vote.class);
         assertThat(difference(incompatible, ORIGINAL)).isPresent();
-        assertThat(difference(incompatible, fixed).orElseThrow()).contains("behaves differently");
+        assertThat(difference(incompatible, fixed).orElseThrow()).contains("has other instructions");
         assertThatThrownBy(() -> of(Variants.FromTheFuture.Vote.class))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(Variants.FromTheFuture.Vote.class.getName()
@@ -379,10 +387,10 @@ class IdentityTest {
     }
 
     @Test
-    void the_same_class_files_with_another_behaviour_differ() {
+    void the_same_instructions_with_another_behaviour_differ() {
         assertThat(difference(asking(count -> count > 2), asking(count -> count > 3)))
-                .contains("the algorithm behaves differently here and there, first in round Decide, although its class"
-                        + " files are the same; give it the same constants and settings or, if it depends on something"
+                .contains("the algorithm behaves differently here and there, first in round Decide, although its"
+                        + " instructions are the same; give it the same constants and settings or, if it depends on something"
                         + " like hash order, declare @RoundProcess.Revision(value = 0, compareBehaviour = false)");
     }
 

@@ -48,6 +48,11 @@ final class MixedGroup {
             return new Build(of(Identity.ofText(text), protocol, n).blueprint.speaking(1), new byte[0]);
         }
 
+        /** Records no instructions, like Earshot 0.9.0. */
+        static Build withoutInstructions(Protocol<?> protocol, int n) {
+            return of(StoredForms.withoutInstructions(Identity.of("g", n, 1, protocol, Integer.class)), protocol, n);
+        }
+
         /** Offers a higher version of the wire, and has unknown entries in its identity and its hellos. */
         static Build next(Protocol<?> protocol, int n) {
             Identity identity = StoredForms.with(Identity.of("g", n, 1, protocol, Integer.class), "behaviour-2", "new");

@@ -108,6 +108,22 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void a_journal_without_instructions_takes_on_those_of_its_first_start() {
+        // among five, both thresholds behave alike
+        Protocol<?> original = Protocol.of(Variants.Original.Vote.class, Map.of());
+        Protocol<?> edited = Protocol.of(Variants.OtherThreshold.Vote.class, Map.of());
+        MixedGroup group = new MixedGroup(5, Build.withoutInstructions(original, 5), 0, (p, instance) -> instance);
+        IntStream.range(0, 5).forEach(p -> runUntilTold(group, p, 0, 0));
+
+        replace(group, 0, Build.current(edited, 5), 0, 0);
+        group.kill(0);
+
+        assertThatThrownBy(() -> group.start(0, Build.current(original, 5)))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("the algorithm has other instructions here and there");
+    }
+
+    @Test
     void a_changed_algorithm_is_refused_by_its_journal_and_its_peers_until_it_is_declared_compatible() {
         // these variants agree only on equal inputs
         MixedGroup group = new MixedGroup(4, vote(Variants.Original.Vote.class), 0, (p, instance) -> instance);
@@ -119,7 +135,7 @@ class RollingUpgradeTest {
 
         assertThatThrownBy(() -> group.start(0, changed))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("the algorithm behaves differently here and there, first in round Decide");
+                .hasMessageContaining("the algorithm has other instructions here and there");
         assertThat(group.journal(0)).isEqualTo(journal);
 
         group.start(0, declared);
@@ -133,6 +149,6 @@ class RollingUpgradeTest {
         group.start(1, changed);
         assertThatThrownBy(() -> group.run(3000, true))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("does not fit: the algorithm behaves differently");
+                .hasMessageContaining("does not fit: the algorithm has other instructions");
     }
 }

@@ -9,6 +9,11 @@ import java.util.Map;
 final class StoredForms {
     private StoredForms() {}
 
+    /** The identity as Earshot 0.9.0 made it. */
+    static Identity withoutInstructions(Identity identity) {
+        return with(with(with(identity, "instructions-1", null), "methods-1", null), "fields-1", null);
+    }
+
     /** The identity with another entry, or without it if the value is null. */
     static Identity with(Identity identity, String key, String value) {
         Map<String, String> entries = new LinkedHashMap<>(identity.entries());

@@ -15,7 +15,6 @@ import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that are started while their thread initialises a class. */
 @Timeout(600)
 class StaticInitialiserTest {
-    private static final List<String> NOTICES = new CopyOnWriteArrayList<>();
     private static GroupConfig group;
 
     static final class Application {
@@ -36,6 +34,7 @@ class StaticInitialiserTest {
 
     static final class NeededApplication {
         static final Member<Integer, Integer> MEMBER = start(Offsetting::new);
+        static final Identity IDENTITY = Identity.of("g", 3, 1, Protocol.of(Offsetting::new), Integer.class);
         static final int OFFSET = Integer.parseInt("10");
     }
 
@@ -65,7 +64,7 @@ class StaticInitialiserTest {
     private static <P extends RoundProcess<Integer, Integer>> Member<Integer, Integer> start(Supplier<P> algorithm) {
         return Member.of(algorithm)
                 .values(Integer.class)
-                .notices(NOTICES::add)
+                .notices(notice -> {})
                 .firstStart(true)
                 .join(group, "p0");
     }
@@ -76,7 +75,6 @@ class StaticInitialiserTest {
 
     @BeforeEach
     void write_the_group_file(@TempDir Path folder) throws IOException {
-        NOTICES.clear();
         group = GroupConfig.read(Loopback.write(folder, 1, ""));
     }
 
@@ -87,7 +85,6 @@ class StaticInitialiserTest {
             assertThat(member.propose(1, 7).toCompletableFuture().join()).isEqualTo(7);
         }
 
-        assertThat(NOTICES).isNotEmpty().noneMatch(line -> line.contains("behaviour"));
         assertThat(Application.IDENTITY.entries())
                 .containsKey("behaviour-1")
                 .isEqualTo(identity(ToyLastVoting::new).entries());
@@ -95,14 +92,16 @@ class StaticInitialiserTest {
 
     @Tag("medium")
     @Test
-    void an_algorithm_that_needs_the_initialised_class_is_not_hashed_and_the_member_says_why() {
+    void an_algorithm_that_needs_the_initialised_class_is_not_run_before_its_fields_have_their_values() {
         try (Member<Integer, Integer> member = NeededApplication.MEMBER) {
             assertThat(member.propose(1, 7).toCompletableFuture().join()).isEqualTo(17);
         }
 
-        assertThat(NOTICES)
-                .contains("p0 cannot compare the behaviour of its algorithm with that of its peers and its journal,"
-                        + " since its fixed runs do not end during the static initialiser of "
-                        + NeededApplication.class.getName() + "; start the member outside it");
+        assertThat(NeededApplication.IDENTITY.entries())
+                .containsKey("instructions-1")
+                .containsEntry(
+                        "no-behaviour",
+                        "its fixed runs do not end during the static initialiser of "
+                                + NeededApplication.class.getName() + "; start the member outside it");
     }
 }

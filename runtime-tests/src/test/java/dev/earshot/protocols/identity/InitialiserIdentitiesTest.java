@@ -36,7 +36,7 @@ class InitialiserIdentitiesTest {
     @Test
     void a_static_initialiser_gets_the_identities_that_other_code_gets() {
         assertThat(Application.IDENTITIES)
-                .allMatch(identity -> identity.missingBehaviour().isEmpty())
+                .allMatch(identity -> identity.entries().containsKey("behaviour-1"))
                 .isEqualTo(NAMES.stream().map(name -> identity(load(name))).toList());
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.protocols.identity;
 import dev.earshot.protocols.Entry;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -118,6 +119,17 @@ record InstructionEdit(Entry algorithm, Class<?> owner, int method, int instruct
                 .loadClass(algorithm.type().getName());
     }
 
+    /** An unedited copy of the algorithm's class. Its instructions count, whereas the catalogue's own do not. */
+    static Class<?> copyOf(Entry algorithm) throws ClassNotFoundException {
+        return new Loader(Map.of()).loadClass(algorithm.type().getName());
+    }
+
+    /** The edited method, or the one around the edited lambda, as in {@code Vote.update}. */
+    String methodName() {
+        return owner.getSimpleName() + "."
+                + read(owner).methods.get(method).name.replaceAll("^lambda\\$|\\$.*", "");
+    }
+
     private static ClassNode read(Class<?> type) {
         ClassNode node = new ClassNode();
         new ClassReader(bytes(type.getName())).accept(node, 0);
@@ -138,6 +150,12 @@ record InstructionEdit(Entry algorithm, Class<?> owner, int method, int instruct
         Loader(Map<String, byte[]> edited) {
             super(InstructionEdit.class.getClassLoader());
             this.edited = edited;
+        }
+
+        @Override
+        public InputStream getResourceAsStream(String file) {
+            byte[] bytes = edited.get(file.replace(".class", "").replace('/', '.'));
+            return bytes == null ? super.getResourceAsStream(file) : new ByteArrayInputStream(bytes);
         }
 
         @Override
