@@ -14,11 +14,12 @@ import dev.earshot.specs.Round;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -153,10 +154,15 @@ class JournalCommandTest {
 
     @Test
     void a_journal_of_other_instructions_does_not_fit_and_is_shown_all_the_same() throws IOException {
-        Identity own = FrozenGroup.VOTES.identity();
-        String edited = new String(own.bytes(), StandardCharsets.ISO_8859_1)
-                .replace(own.entries().getOrDefault("instructions-1", "?"), "0123456789abcdef");
-        Identity other = Identity.read(edited.getBytes(StandardCharsets.ISO_8859_1));
+        Map<String, String> entries = new HashMap<>(FrozenGroup.VOTES.identity().entries());
+        entries.put("instructions-1", "0123456789abcdef");
+        ByteWriter stored = new ByteWriter();
+        stored.writeNumber(entries.size());
+        entries.forEach((key, value) -> {
+            Codec.of(String.class).write(key, stored);
+            Codec.of(String.class).write(value, stored);
+        });
+        Identity other = Identity.read(stored.take());
         try (FileDisk disk = new FileDisk(FrozenGroup.VOTES.unpack(2, folder).resolve("p0"))) {
             JournalFile<?> file = FrozenGroup.VOTES.open(0, disk, other);
             file.of(0).result(900, 3, 424_242);

@@ -144,12 +144,14 @@ class ConstantsIdentityTest {
         }
     }
 
+    @SuppressWarnings("UnnecessaryLambda") // the lambda is what is tested
     private interface Rare {
         static IntPredicate test() {
             return input -> input == 100_003;
         }
     }
 
+    @SuppressWarnings("UnnecessaryLambda") // the lambda is what is tested
     private interface Rarer {
         static IntPredicate test() {
             return input -> input == 100_004;
