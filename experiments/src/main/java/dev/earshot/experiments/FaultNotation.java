@@ -189,14 +189,11 @@ final class FaultNotation {
         if (Math.min(up, down) < 1_000_000) {
             throw new IllegalArgumentException("a process that restarts must be up and down for at least 1ms each");
         }
-        return (count, limit, random) -> {
-            List<Incident> incidents = new ArrayList<>();
-            for (long at = from + up; at <= Math.min(limit, until); at += down + up) {
-                incidents.add(new Incident.Crash(at, process));
-                incidents.add(new Incident.Restart(at + down, process));
-            }
-            return incidents;
-        };
+        return Plan.periodic(
+                from + up,
+                up + down,
+                until,
+                at -> List.of(new Incident.Crash(at, process), new Incident.Restart(at + down, process)));
     }
 
     /** Who handles nothing, from when to when. */

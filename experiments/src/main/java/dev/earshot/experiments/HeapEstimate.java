@@ -12,7 +12,7 @@ enum HeapEstimate {
     OPEN_INSTANCES("open instances, counted at each process,", 1000),
     /** The ordered pairs of processes. */
     LINKS("links between processes", 32),
-    /** The faults and repairs that are drawn before a run. */
+    /** The faults and repairs that are drawn at one time. */
     INCIDENTS("faults and repairs in a run", 100);
 
     private final String noun;

@@ -104,8 +104,8 @@ public enum Key {
             "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where a step with the value 0 is a pause"),
     /** How many instances a run has. */
     INSTANCES("instances", "How many instances a run has", "1", "a whole number from 1 on"),
-    /** When a run is given up. */
-    LIMIT("limit", "When a run is given up", "60s", "a time such as 60s"),
+    /** How long one instance may wait. */
+    LIMIT("limit", "How long one instance may wait, after the last time that is named", "60s", "a time such as 60s"),
     /** Whether to allow algorithms that are safe only if no message is late. */
     SYNCHRONY(
             "synchrony",

@@ -6,7 +6,6 @@ import dev.earshot.runtime.faults.Capacity;
 import dev.earshot.runtime.faults.Clocks;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
@@ -51,55 +50,13 @@ public record Parameters(
         CatchUp catchUp,
         Load load,
         int instances,
-        Duration limit,
+        WaitLimit limit,
         boolean synchronous,
         boolean real,
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
         RunDesign design) {
-    private static final Duration BRIEF = Duration.ofSeconds(1);
     private static final int FEW = 50;
-
-    /**
-     * A setting without journals, in which no process is suspected, for programs of release 20329b77.
-     *
-     * @deprecated also give {@code sync} and {@code suspectAfter}
-     */
-    @Deprecated(since = "0.5.0")
-    public Parameters(
-            Protocol<?> protocol,
-            int n,
-            String inputs,
-            Network network,
-            Plan plan,
-            ClockModel speeds,
-            TimeoutPolicy timeout,
-            Closing closing,
-            CatchUp catchUp,
-            Load load,
-            int instances,
-            Duration limit,
-            boolean synchronous,
-            boolean real) {
-        this(
-                protocol,
-                n,
-                inputs,
-                network,
-                plan,
-                speeds,
-                timeout,
-                closing,
-                catchUp,
-                load,
-                instances,
-                limit,
-                synchronous,
-                real,
-                Optional.empty(),
-                Optional.empty(),
-                RunDesign.PLAIN);
-    }
 
     /**
      * How instances follow each other.
@@ -138,9 +95,8 @@ public record Parameters(
         }
     }
 
-    /** A short run of this, to have code loaded and compiled. */
+    /** The same with few instances, to have code loaded and compiled. */
     public Parameters brief() {
-        Duration most = limit.compareTo(BRIEF) < 0 ? limit : BRIEF;
         return new Parameters(
                 protocol,
                 n,
@@ -153,7 +109,7 @@ public record Parameters(
                 catchUp,
                 load,
                 Math.min(instances, FEW),
-                most,
+                limit,
                 synchronous,
                 real,
                 sync,
@@ -161,34 +117,22 @@ public record Parameters(
                 design.withoutWarmUp());
     }
 
-    /** The random choices for one run, drawn before it begins. */
-    public record Drawn(List<Incident> incidents, Clocks clocks) {
-        /** When the network changes for the first time, in nanoseconds; -1 if it does not. */
-        public long change() {
-            return incidents.stream()
-                    .filter(Incident.Change.class::isInstance)
-                    .mapToLong(Incident::at)
-                    .findFirst()
-                    .orElse(-1);
-        }
-    }
-
     /** The faults of the run with this seed. */
-    public Drawn draw(long seed) {
+    public DrawnFaults draw(long seed) {
         SplittableRandom random = new SplittableRandom(~seed);
         Clocks clocks = speeds.drawn(Clocks.exact(n), random);
-        return new Drawn(plan.draw(n, limit.toNanos(), random), clocks);
+        return new DrawnFaults(clocks, plan.begin(n, random), WaitLimit.sum(design.duration(), limit.nanos()));
     }
 
     /** A simulation with the drawn faults, in which no instance has started. */
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
-            Protocol<P> algorithm, Drawn drawn, RandomGenerator random) {
+            Protocol<P> algorithm, DrawnFaults drawn, RandomGenerator random) {
         return simulation(algorithm, drawn, random, Optional.empty());
     }
 
     /** The same; with a meter it is the run of a study, which sends notices as the engine akka does. */
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
-            Protocol<P> algorithm, Drawn drawn, RandomGenerator random, Optional<MessageMeter> meter) {
+            Protocol<P> algorithm, DrawnFaults drawn, RandomGenerator random, Optional<MessageMeter> meter) {
         Faults faults = Faults.seeded(random.nextLong())
                 .aligned(design.paired())
                 .network(network)
@@ -200,7 +144,17 @@ public record Parameters(
                 algorithm, n, policy(), faults, random.nextLong(), UnaryOperator.identity(), likeGroup);
         suspectAfter.ifPresent(simulation::suspectAfter);
         simulation.plan(drawn.incidents());
+        planLater(simulation, drawn);
         return simulation;
+    }
+
+    private static void planLater(Simulation<?> simulation, DrawnFaults drawn) {
+        if (drawn.drawnUntil() < Long.MAX_VALUE) {
+            simulation.at(drawn.drawnUntil(), () -> {
+                simulation.plan(drawn.drawNext());
+                planLater(simulation, drawn);
+            });
+        }
     }
 
     /** When its processes close rounds. */
@@ -295,12 +249,7 @@ public record Parameters(
             Load load = read(Key.LOAD, LoadNotation::load);
             long duration = Objects.requireNonNullElse(read(Key.DURATION, this::duration), 0L);
             Integer instances = read(Key.INSTANCES, text -> duration > 0 ? RunDesign.MAX_INSTANCES : instances(text));
-            Duration limit = read(
-                    Key.LIMIT,
-                    text -> Duration.ofNanos(duration
-                            + Math.min(
-                                    Long.MAX_VALUE - duration,
-                                    NamedValues.span(text).toNanos())));
+            Duration limit = read(Key.LIMIT, NamedValues::span);
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
             String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
             Optional<Delay> sync = read(Key.JOURNAL, text -> models.sync(text, group));
@@ -313,14 +262,14 @@ public record Parameters(
             double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
             InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
             RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
-            RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances, limit));
+            RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances));
             if (OF_WORKLOAD.stream().noneMatch(problems::containsKey)) {
                 workload = new Workload(load, instances, limit, design, !engine.equals("simulated"));
             }
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }
-            if (!problems.isEmpty() || !fits(n, load, design.mostInstances(instances), limit)) {
+            if (!problems.isEmpty() || !fits(n, load, design.mostInstances(instances), duration, limit)) {
                 return null;
             }
             return new Parameters(
@@ -335,7 +284,7 @@ public record Parameters(
                     catchUp,
                     load,
                     instances,
-                    limit,
+                    new WaitLimit(limit.toNanos(), NamedTimes.of(texts::get).last()),
                     synchrony.equals("acknowledged"),
                     !engine.equals("simulated"),
                     sync,
@@ -362,10 +311,10 @@ public record Parameters(
             }
         }
 
-        private boolean fits(int n, Load load, int instances, Duration limit) {
+        private boolean fits(int n, Load load, int instances, long duration, Duration limit) {
             int widest = load.steps().values().stream().mapToInt(Load::window).reduce(load.window(), Math::max);
             double open = load.rate() > 0 ? 1 : Math.min(widest, instances);
-            double seconds = limit.toNanos() / 1e9;
+            double seconds = WaitLimit.sum(duration, limit.toNanos()) / 1e9;
             return fits(Key.LOAD, HeapEstimate.OPEN_INSTANCES, open * n)
                     && fits(Key.CRASH, HeapEstimate.INCIDENTS, n * seconds * perSecond(Key.CRASH))
                     && fits(Key.PAUSE, HeapEstimate.INCIDENTS, n * seconds * perSecond(Key.PAUSE))

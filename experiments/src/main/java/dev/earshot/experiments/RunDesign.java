@@ -34,10 +34,8 @@ public record RunDesign(
     /** The most instances that a run may have. */
     static final int MAX_INSTANCES = 1_000_000_000;
 
-    static final RunDesign PLAIN = new RunDesign(0, 0, false, false, 0, InstanceEnd.ALL, false, 1);
-
-    /** Reads a warm-up. The instances and the limit are null if they are wrong themselves. */
-    RunDesign withWarmUp(String warmUp, @Nullable Integer instances, @Nullable Duration limit) {
+    /** Reads a warm-up. The instances are null if they are wrong themselves. */
+    RunDesign withWarmUp(String warmUp, @Nullable Integer instances) {
         if (warmUp.equals("none")) {
             return this;
         }
@@ -51,9 +49,6 @@ public record RunDesign(
         Duration time = NamedValues.plain(warmUp);
         if (duration > 0 && time.toNanos() >= duration) {
             throw new IllegalArgumentException("that leaves nothing to measure within the duration");
-        }
-        if (limit != null && time.compareTo(limit) >= 0) {
-            throw new IllegalArgumentException("that leaves nothing to measure before the limit");
         }
         return new RunDesign(0, time.toNanos(), warmsUpWithin, paired, duration, end, former, monitored);
     }

@@ -98,7 +98,7 @@ public final class Setting {
         return protocol().sharesNothing();
     }
 
-    /** When a run is given up. */
+    /** How long one instance may wait. */
     public Duration limit() {
         return workload.limit();
     }

@@ -5,8 +5,10 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.StoredSummary;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
+import dev.earshot.experiments.RequiredKeys;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
@@ -88,6 +90,27 @@ final class CompareCommand extends Question {
         return comparison.withGoal(criterion);
     }
 
+    /** Two studies with one timeout each need name no rules, until their timeouts are compared. */
+    private void requireNamedRules(Console console, Comparison comparison) {
+        for (Compared one : comparison.settings()) {
+            if (!one.first().values(Key.TIMEOUT).equals(one.second().values(Key.TIMEOUT))) {
+                requireNamedRules(console, first, one.first());
+                requireNamedRules(console, second, one.second());
+            }
+        }
+    }
+
+    private static void requireNamedRules(Console console, Path folder, ComparedRuns runs) {
+        if (!runs.predateNamedRules()
+                && !StoredSummary.in(console.resolve(folder))
+                        .map(StoredSummary::namesRules)
+                        .orElse(true)) {
+            throw new InputException(
+                    "the studies differ in their timeouts, which the runtime may override, and that in " + folder
+                            + " names no rules; " + RequiredKeys.NAME_RULES + ", and run it again with --replace");
+        }
+    }
+
     private boolean isInEither(Console console, Key key, String value) {
         return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), key, value));
     }
@@ -129,6 +152,9 @@ final class CompareCommand extends Question {
                             .map(Key::word)
                             .collect(Collectors.joining(" --ignore ", " ", ""))
                             .stripTrailing());
+        }
+        if (ignored.contains(Key.TIMEOUT)) {
+            requireNamedRules(console, comparison);
         }
         comparison = withGoal(comparison);
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);

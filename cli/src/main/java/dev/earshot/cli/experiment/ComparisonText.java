@@ -11,6 +11,7 @@ import dev.earshot.experiments.report.Criterion;
 import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.statistics.CostRatio;
@@ -112,14 +113,17 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
     }
 
     private String remedy(Compared one, CostRatio ratio) {
-        if (one.isOneSided()) {
+        if (one.hasShortfall()) {
+            boolean isFirst = one.first().shortfall().isPresent();
+            Shortfall shortfall =
+                    (isFirst ? one.first() : one.second()).shortfall().orElseThrow();
+            return (isFirst ? "the first " : "the second ") + shortfall.what() + "; " + shortfall.remedy();
+        } else if (one.isOneSided()) {
             return "more runs would tell whether one side hangs more often";
         } else if (!one.second().finished().suffice()) {
             return "too few runs finish, so raise limit, or mend what makes them hang";
         }
-        return one.first().isUnmeasured() || one.second().isUnmeasured()
-                ? "runs ended within their warm-up; run that study again with --replace, or with a shorter warm-up"
-                : ratio.remedy(threshold);
+        return ratio.remedy(threshold);
     }
 
     /** A line with the values of an ignored key on each side; empty if they are the same. */

@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  * @param undecided the fraction of the instances of a setting that may be undecided
  * @param folder where the report is written, if it is
  */
-record ExperimentAnswer(Summary summary, double undecided, Optional<Path> folder, Map<String, String> environment) {
+record ExperimentAnswer(
+        Summary summary, double undecided, Optional<Path> folder, Map<String, String> environment, boolean namesRules) {
     /** What stands in the environment before the name of code or of a file whose hash it has. */
     static final String CONTENT_OF = "content of ";
 
@@ -66,6 +67,7 @@ record ExperimentAnswer(Summary summary, double undecided, Optional<Path> folder
         figures.put("refuted", summary.sum(Metric.BROKEN));
         figures.putAll(RuntimeHelp.resultKeys(summary.origins()));
         Map<String, Object> data = new LinkedHashMap<>(summary.data());
+        data.put("names_rules", namesRules);
         data.put("environment", environment);
         String text = summary.broken()
                         .map(run -> refutation.orElseGet(() -> unkept(run)))
@@ -98,6 +100,7 @@ record ExperimentAnswer(Summary summary, double undecided, Optional<Path> folder
         return undecidedSettings() > 0
                         || summary.sum(Metric.DECIDED) == 0
                         || !summary.lacking().isEmpty()
+                        || !summary.unanswered().isEmpty()
                 ? OverallOutcome.UNDECIDED
                 : OverallOutcome.HOLDS;
     }
@@ -259,7 +262,7 @@ record ExperimentAnswer(Summary summary, double undecided, Optional<Path> folder
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
                 + undecidedNote()
-                + summary.lacking().stream()
+                + Stream.concat(summary.unanswered().stream(), summary.lacking().stream())
                         .map(sentence -> "  undecided: " + sentence + "\n")
                         .collect(Collectors.joining())
                 + origins() + folder.map(this::files).orElse("");

@@ -23,6 +23,7 @@ import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.WarmUpRule;
@@ -137,7 +138,8 @@ public final class ExperimentCommand extends Question implements Shardable {
             if (shard.isPresent()) {
                 return shard(console, text, shard.get(), relative);
             }
-            StudyReport report = new StudyReport(console, classPath, relative, undecided);
+            boolean namesRules = shards.map(ExperimentShards::namesRules).orElse(text.names(Key.RULES));
+            StudyReport report = new StudyReport(console, classPath, relative, undecided, namesRules);
             return shards.isPresent() ? merged(console, text, shards.get(), report) : whole(console, text, report);
         } catch (UncheckedIOException e) {
             throw new InputException(
@@ -240,8 +242,8 @@ public final class ExperimentCommand extends Question implements Shardable {
                         .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
                         .toList(),
                 WarmUpRule.BEFORE.under(given.entries())));
-        try (ShardWriter attempt =
-                new ShardWriter(console, records.study(spec, text, console.directory()), shard, out)) {
+        try (ShardWriter attempt = new ShardWriter(
+                console, records.study(spec, text, given.names(Key.RULES), console.directory()), shard, out)) {
             List<Run> runs =
                     swept(console, console.resolve(out), progress -> records.run(attempt, localThreads(), progress));
             return attempt.answer(runs.size(), (int) runs.stream()

@@ -12,6 +12,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Models;
+import dev.earshot.experiments.RequiredKeys;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
@@ -34,8 +35,11 @@ import org.jspecify.annotations.NullMarked;
 final class ExperimentLoader {
     private ExperimentLoader() {}
 
+    /** The experiment of a new study. */
     static Experiment read(Console console, ClassPathOption classPath, StudyText text) {
-        return read(console, classPath, text, DelayFileRules.NEW_STUDY);
+        Experiment experiment = read(console, classPath, text, DelayFileRules.NEW_STUDY);
+        RequiredKeys.check(experiment, text::names);
+        return experiment;
     }
 
     /** The keys of shards, with the defaults of the releases that did not name them. */
@@ -74,7 +78,11 @@ final class ExperimentLoader {
                         : DelayFileRules.STORED_STUDY);
         if (!Origin.hasFilesOf(out, experiment)) {
             // a file that the stored runs did not read gets the checks of a new study
-            experiment = read(console, classPath, withDefaultsOf(out, text));
+            experiment = read(console, classPath, withDefaultsOf(out, text), DelayFileRules.NEW_STUDY);
+        }
+        // further runs of the same timeouts keep the choices of the stored study
+        if (!Origin.has(out, Key.TIMEOUT, String.join(", ", experiment.axes().getOrDefault(Key.TIMEOUT, List.of())))) {
+            RequiredKeys.check(experiment, text::names);
         }
         for (Map.Entry<Key, String> former : kept) {
             console.err()

@@ -41,6 +41,7 @@ final class ExperimentShards {
     private static final int ROWS_PER_RECORD = 10_000;
     private static final String KEY = "key ";
     private static final String FOLDER = "folder of the study file";
+    private static final String UNNAMED_RULES = "rules by default";
     private static final String MACHINE = "machine ";
 
     /** A longer trace might not fit in a line of the file once it is escaped. */
@@ -101,6 +102,11 @@ final class ExperimentShards {
         }
     }
 
+    /** Whether the study of the shards named its rules itself. */
+    static boolean namesRules(ShardSet shards) {
+        return !shards.study().facts().containsKey(UNNAMED_RULES);
+    }
+
     /** Whether some runs are in real time. */
     boolean isReal() {
         return sharded.isReal();
@@ -112,12 +118,15 @@ final class ExperimentShards {
     }
 
     /** The study of the experiment, which was read from this text in this working directory. */
-    StudyIdentity study(CommandSpec command, StudyText text, Path directory) {
+    StudyIdentity study(CommandSpec command, StudyText text, boolean namesRules, Path directory) {
         StudyIdentity study =
                 StudyIdentity.of(command, ShardedExperiment.code()).with(METRICS, columns);
         if (experiment.files().stream()
                 .anyMatch(file -> !file.path().equals(UserPaths.resolve(directory, file.name())))) {
             study = study.with(FOLDER, List.of(text.folder().toString()));
+        }
+        if (!namesRules) {
+            study = study.with(UNNAMED_RULES, List.of());
         }
         for (SettingLine entry : text.entries()) {
             study = study.with(

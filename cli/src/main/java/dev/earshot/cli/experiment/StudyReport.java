@@ -18,9 +18,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param folder as the user named it
  * @param undecided the fraction of the instances of a setting that may be undecided
+ * @param namesRules whether the study names its rules, without which its timeouts are compared with no others
  */
 @NullMarked
-record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided) {
+record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided, boolean namesRules) {
     /** The version of this Earshot. */
     static String version() {
         return new Version().getVersion()[0].substring("earshot ".length());
@@ -41,7 +42,7 @@ record StudyReport(Console console, ClassPathOption classPath, Path folder, doub
     }
 
     private Answer answer(Summary summary, Optional<Path> written, Map<String, String> environment) {
-        return new ExperimentAnswer(summary, undecided, written, environment)
+        return new ExperimentAnswer(summary, undecided, written, environment, namesRules)
                 .answer(ExperimentCommand.kept(classPath, console, summary));
     }
 }

@@ -11,6 +11,7 @@ import dev.earshot.experiments.report.LatencyText;
 import dev.earshot.experiments.report.NumberText;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
@@ -20,7 +21,6 @@ import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
-import dev.earshot.experiments.tune.CutOffValues;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.specs.account.OverallOutcome;
@@ -104,30 +104,7 @@ final class TuneAnswer {
 
     /** Of a point that has a ratio. */
     private Verdict verdictOn(Tuner.Result result, double point) {
-        Verdict measured = ratio(result, point).orElseThrow().verdict(within);
-        return againstLeader(result).verdict(point, measured);
-    }
-
-    private CutOffValues againstLeader(Tuner.Result result) {
-        return new CutOffValues(result.points(), result.winner().orElseThrow(), goal, within);
-    }
-
-    /** The values of which a confirmation says nothing: those left out of the ranking, and those not ruled out. */
-    private List<Double> exceptions(Tuner.Result result) {
-        if (!result.confirmed()) {
-            return List.of();
-        }
-        List<Double> notRuledOut = againstLeader(result).notRuledOut();
-        return result.points().keySet().stream()
-                .filter(point -> ratio(result, point).isEmpty() || notRuledOut.contains(point))
-                .toList();
-    }
-
-    private static List<Double> cutOff(Tuner.Result result) {
-        return result.points().entrySet().stream()
-                .filter(it -> it.getValue().isCutOff())
-                .map(Map.Entry::getKey)
-                .toList();
+        return ratio(result, point).orElseThrow().verdict(within);
     }
 
     /** The points as unbroken stretches of the scan. */
@@ -172,7 +149,7 @@ final class TuneAnswer {
         }
         return ratio(result, point).isEmpty()
                 ? setting.whyLeftOut()
-                : verdictOn(result, point).words() + (setting.isCutOff() ? " (cut off)" : "");
+                : verdictOn(result, point).words();
     }
 
     private static Optional<CostRatio> ratio(Tuner.Result result, double point) {
@@ -186,12 +163,12 @@ final class TuneAnswer {
                     summary.settings().get(summary.broken().get().setting());
             return "a claim was false at " + broken.setting().texts().get(key);
         }
-        List<Double> unmeasured = result.points().entrySet().stream()
-                .filter(it -> it.getValue().isUnmeasured())
-                .map(Map.Entry::getKey)
-                .toList();
-        if (!unmeasured.isEmpty()) {
-            return "the runs of " + stretches(result, unmeasured) + " ended within the warm-up; shorten that";
+        if (!result.shortfalls().isEmpty()) {
+            Shortfall first = result.shortfalls().values().iterator().next();
+            List<Double> points = result.shortfalls().keySet().stream()
+                    .filter(point -> first.equals(result.shortfalls().get(point)))
+                    .toList();
+            return "the runs of " + stretches(result, points) + " " + first.what() + "; " + first.remedy();
         }
         return "no value finished " + FinishedRuns.PERCENT + " % of its runs and has a finite " + goal.name()
                 + "; try another range, or raise limit";
@@ -209,14 +186,6 @@ final class TuneAnswer {
         }
         double winner = result.winner().get();
         String percent = NumberText.number(100 * within) + " %";
-        List<Double> unsettled = againstLeader(result).unsettled();
-        if (!unsettled.isEmpty()) {
-            String why = unsettled.contains(winner)
-                    ? "its runs were still deciding when the limit cut them off"
-                    : "the limit cut off the runs of " + stretches(result, unsettled) + ", which could yet be faster";
-            lines.add("cannot tell: " + range.text(winner) + " leads, but " + why + "; raise limit");
-            return lines;
-        }
         if (!result.confirmed()) {
             CostRatio ratio = ratio(result, winner).orElseThrow();
             int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
@@ -233,14 +202,11 @@ final class TuneAnswer {
             return lines;
         }
         List<Double> good = judged(result, Verdict.AS_GOOD);
-        List<Double> exceptions = exceptions(result);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
-                + " of every value tried" + (exceptions.isEmpty() ? "" : " except " + stretches(result, exceptions)));
+                + " of every value tried");
         lines.add("as good:  " + stretches(result, good));
-        List<Double> open = new ArrayList<>(judged(result, Verdict.CANNOT_TELL));
-        // more runs would not settle these
-        open.removeAll(cutOff(result));
+        List<Double> open = judged(result, Verdict.CANNOT_TELL);
         open.stream()
                 .flatMap(point -> ratio(result, point).stream())
                 .sorted(Comparator.comparingLong(it -> it.runsNeeded(within).orElse(Long.MAX_VALUE)))
@@ -248,11 +214,6 @@ final class TuneAnswer {
                 .findFirst()
                 .ifPresent(ratio -> lines.add("cannot tell: whether " + stretches(result, open)
                         + " is as good too; for most, " + ratio.remedy(within)));
-        List<Double> notRuledOut = againstLeader(result).notRuledOut();
-        if (!notRuledOut.isEmpty()) {
-            lines.add("note: the limit cut off the runs of " + stretches(result, notRuledOut)
-                    + " too early to rule out that they are faster; raise limit");
-        }
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
         }
@@ -265,14 +226,12 @@ final class TuneAnswer {
         data.put("runs", result.runs());
         result.winner().ifPresent(winner -> data.put("winner", range.text(winner)));
         data.put("confirmed", result.confirmed());
-        data.put("except", exceptions(result).stream().map(range::text).toList());
         data.put(
                 "as_good",
                 judged(result, Verdict.AS_GOOD).stream()
                         .filter(point -> result.confirmed())
                         .map(range::text)
                         .toList());
-        data.put("cut_off", cutOff(result).stream().map(range::text).toList());
         data.put("seed", result.summary().experiment().seed());
         data.put(
                 "values",
@@ -290,14 +249,7 @@ final class TuneAnswer {
         setting.sample(goal)
                 .ifPresent(pool -> data.put(goal.isGap() ? "longest_gap_ns" : "latency_ns", Summary.data(pool, goal)));
         Optional.ofNullable(ToldResults.data(setting.origins())).ifPresent(origins -> data.put("origins", origins));
-        ratio(result, point).ifPresent(ratio -> {
-            Map<String, Object> toBest = CompareCommand.data(ratio, within);
-            toBest.put("verdict", verdictOn(result, point).words());
-            if (againstLeader(result).dependsOnLimit(point)) {
-                toBest.remove("runs_needed");
-            }
-            data.put("ratio", toBest);
-        });
+        ratio(result, point).ifPresent(ratio -> data.put("ratio", CompareCommand.data(ratio, within)));
         return data;
     }
 

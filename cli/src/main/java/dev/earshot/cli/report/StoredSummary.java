@@ -1,5 +1,6 @@
 package dev.earshot.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param cells the settings, in the order of the grid
  * @param environment the release, the machine and the files that made the runs
  * @param lacking what the runs left open
+ * @param namesRules whether the study named its rules; null up to 0.9.0
  */
 @NullMarked
 public record StoredSummary(
@@ -26,7 +28,8 @@ public record StoredSummary(
         @Nullable String until,
         List<Cell> cells,
         Map<String, String> environment,
-        List<String> lacking) {
+        List<String> lacking,
+        @JsonProperty("names_rules") @Nullable Boolean namesRules) {
     /** Its name in the folder of a study. */
     public static final String FILE = "summary.json";
 

@@ -3,18 +3,21 @@ package dev.earshot.cli.run;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.runtime.akka.Decisions;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Proposes instances to a group, a bounded number at the same time.
  *
- * @param limit when to give up waiting
+ * @param deadline when to give up, given when the oldest open instance was proposed; in nanoseconds since the start
  * @param stop whether to end now, as if the limit were reached
  */
 record Proposer(
@@ -22,7 +25,7 @@ record Proposer(
         List<Object> inputs,
         int instances,
         int inFlight,
-        Duration limit,
+        LongUnaryOperator deadline,
         BooleanSupplier stop) {
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -31,14 +34,22 @@ record Proposer(
         Semaphore places = new Semaphore(inFlight);
         long start = console.clock().getAsLong();
         int proposed = 0;
+        // when the open instances were proposed, by their numbers
+        ConcurrentNavigableMap<Integer, Long> open = new ConcurrentSkipListMap<>();
         try (ProgressBar progress = new ProgressBar(console, "instances", instances)) {
-            while (!tally.isOver() && !stop.getAsBoolean() && console.clock().getAsLong() - start < limit.toNanos()) {
+            while (!tally.isOver() && !stop.getAsBoolean()) {
+                long now = console.clock().getAsLong() - start;
+                Map.Entry<Integer, Long> oldest = open.firstEntry();
+                if (now >= deadline.applyAsLong(oldest == null ? now : oldest.getValue())) {
+                    return;
+                }
                 boolean all = proposed == instances;
                 if (places.tryAcquire(all ? inFlight : 1, PATIENCE, TimeUnit.NANOSECONDS)) {
                     if (all) {
                         return;
                     }
-                    proposed++;
+                    int number = proposed++;
+                    open.put(number, console.clock().getAsLong() - start);
                     tally.begin();
                     group.apply(inputs).whenComplete((decisions, thrown) -> {
                         try {
@@ -46,6 +57,7 @@ record Proposer(
                         } catch (Throwable unreadable) {
                             tally.fail(unreadable);
                         } finally {
+                            open.remove(number);
                             places.release();
                         }
                     });

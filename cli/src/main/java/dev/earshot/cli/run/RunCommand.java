@@ -16,6 +16,7 @@ import dev.earshot.cli.options.RunOptions;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.WaitLimit;
 import dev.earshot.experiments.processes.ProcessGroup;
 import dev.earshot.experiments.run.FaultyGroup;
 import dev.earshot.runtime.akka.ClaimBrokenException;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -150,6 +152,11 @@ public final class RunCommand extends Question {
                         tally.whyUndecided(setting)));
     }
 
+    private static LongUnaryOperator deadline(Setting setting) {
+        long nanos = Debugger.lifted(setting.limit()).toNanos();
+        return new WaitLimit(nanos, setting.parameters().limit().countedFrom())::deadline;
+    }
+
     /** Gives how long the instances took, without the start of the JVMs. */
     private long onProcesses(Console console, Setting setting, List<Object> values, InstanceCounts tally)
             throws InterruptedException {
@@ -157,13 +164,7 @@ public final class RunCommand extends Question {
                 setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), Collections.nCopies(3, values))) {
             jvms.begin();
             long start = console.clock().getAsLong();
-            new Proposer(
-                            jvms::propose,
-                            values,
-                            instances,
-                            inFlight,
-                            Debugger.lifted(setting.limit()),
-                            this::isInterrupted)
+            new Proposer(jvms::propose, values, instances, inFlight, deadline(setting), this::isInterrupted)
                     .run(new InstanceCounts(), console);
             long nanos = console.clock().getAsLong() - start;
             List<Pid> down = jvms.down();
@@ -207,7 +208,7 @@ public final class RunCommand extends Question {
                             values,
                             instances,
                             inFlight,
-                            Debugger.lifted(setting.limit()),
+                            deadline(setting),
                             () -> isInterrupted() || faulty.group().hasFailed())
                     .run(tally, console);
         } finally {

@@ -31,8 +31,10 @@ import java.util.stream.Collectors;
  * The result of simulated runs.
  *
  * @param why why the first undecided run was not decided
+ * @param unreached what came after every run had ended
  */
-record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting setting, List<String> why) {
+record SimulateAnswer<P extends RoundProcess<?, ?>>(
+        Simulated<P> all, Setting setting, List<String> why, Optional<String> unreached) {
     /**
      * No claim was false; undecided if some run was not decided in time.
      *
@@ -54,6 +56,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
             text.append(all.undecidedLine(setting.texts().get(Key.LIMIT), all.seed()));
             why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
+        unreached.ifPresent(line -> text.append("  undecided: ").append(line).append('\n'));
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
         return RunAnswer.account(
                         all.protocol(),
@@ -61,7 +64,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                         Optional.of(all.first().episode().record()),
                         facts)
                 .unrefuted(new Answer(
-                        undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
+                        undecided > 0 || unreached.isPresent() ? Exit.UNDECIDED : Exit.HOLDS,
                         text.toString(),
                         data(facts, Optional.empty()),
                         summary(0)));
@@ -175,6 +178,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         if (!why.isEmpty()) {
             data.put("whyUndecided", why);
         }
+        unreached.ifPresent(line -> data.put("unanswered", List.of(line)));
         data.put("refutation", refutation.orElse(null));
         return data;
     }

@@ -267,7 +267,9 @@ public final class SimulateCommand extends Question implements Shardable {
     private <P extends RoundProcess<?, ?>> Answer answer(Console console, Setting setting, Simulated<P> all) {
         Protocol<P> algorithm = all.protocol();
         ToldResultsGap.note(console, algorithm);
-        SimulateAnswer<P> found = new SimulateAnswer<>(all, setting, whyUndecided(setting, all));
+        // a search has chosen the faults itself
+        Optional<String> unreached = worst ? Optional.empty() : all.unreached(setting.texts()::get);
+        SimulateAnswer<P> found = new SimulateAnswer<>(all, setting, whyUndecided(setting, all), unreached);
         RunRecord record = all.first().episode().record();
         Optional<SingleInstance<P>> failing = all.failing();
         Trace trace = failing.flatMap(instance -> instance.episode().broken())

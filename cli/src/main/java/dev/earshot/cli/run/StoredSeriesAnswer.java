@@ -59,10 +59,17 @@ record StoredSeriesAnswer(
         }
         List<String> lines = new ArrayList<>(all.lines());
         lines.add(Words.held(all.looked(), "run"));
+        Optional<String> unreached = all.unreached(
+                key -> key == Key.N ? String.valueOf(n) : SettingOptions.isOption(key) ? option(key) : key.byDefault());
+        unreached.ifPresent(line -> {
+            lines.add("undecided: " + line);
+            data.put("unanswered", List.of(line));
+        });
         String text = indented(lines)
                 + all.assumptionNote()
                 + (undecided > 0 ? all.undecidedLine(option(Key.LIMIT), seed) : "");
-        boolean isOpen = undecided > 0 || all.looked().held().containsValue(0L);
+        boolean isOpen =
+                undecided > 0 || unreached.isPresent() || all.looked().held().containsValue(0L);
         return unrefuted(strength, text, isOpen, data, all.summary(runs, undecided, 0));
     }
 

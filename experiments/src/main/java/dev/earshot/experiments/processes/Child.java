@@ -1,5 +1,6 @@
 package dev.earshot.experiments.processes;
 
+import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
@@ -12,6 +13,7 @@ import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.node.Member;
@@ -50,6 +52,9 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     private final int self;
     private final long seed;
     private final Faults faults;
+    /** Those drawn so far; the parent names them by their indices. */
+    private final List<Incident> incidents = new ArrayList<>();
+
     private final MessageMeter meter = new MessageMeter(timeout -> {});
     private final History<P> history;
     private final OutputStream file;
@@ -92,7 +97,8 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     }
 
     private void run(Parameters parameters, GroupConfig config) throws IOException {
-        Parameters.Drawn drawn = parameters.draw(seed);
+        DrawnFaults drawn = parameters.draw(seed);
+        incidents.addAll(drawn.incidents());
         faults.clocks(drawn.clocks()).aligned(parameters.design().paired());
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         // a process that comes back finds the network as it is by then
@@ -106,14 +112,17 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
         }
     }
 
-    private void happen(String line, Parameters parameters, Parameters.Drawn drawn) {
+    private void happen(String line, Parameters parameters, DrawnFaults drawn) {
         String[] incidentAndTime = line.split(" ", -1);
         int incident = Integer.parseInt(incidentAndTime[0]);
         if (incident == BEGIN) {
             TraceClock.startAt(faults, Long.parseLong(incidentAndTime[1]));
             faults.network(parameters.network());
         } else {
-            drawn.incidents().get(incident).on(this);
+            while (incidents.size() <= incident) {
+                incidents.addAll(drawn.drawNext());
+            }
+            incidents.get(incident).on(this);
         }
         System.out.println(acknowledgement(incident));
     }

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.processes;
 
+import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingText;
 import dev.earshot.runtime.akka.Decisions;
@@ -74,7 +75,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     private final Setting setting;
     private final int n;
-    private final List<Incident> incidents;
+    private final DrawnFaults drawn;
     private final Children children;
     private final ScheduledExecutorService operator =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("earshot-operator"));
@@ -89,7 +90,7 @@ public final class ProcessGroup implements AutoCloseable {
     private ProcessGroup(Setting setting, long seed) throws IOException {
         this.setting = setting;
         this.n = setting.parameters().n();
-        this.incidents = setting.parameters().draw(seed).incidents();
+        this.drawn = setting.parameters().draw(seed);
         this.children = new Children(n);
     }
 
@@ -195,27 +196,25 @@ public final class ProcessGroup implements AutoCloseable {
     public void begin() throws InterruptedException {
         children.tell(Child.BEGIN);
         await(() -> children.haveSeen(Child.BEGIN));
+        List<Incident> incidents = drawn.incidents();
         for (int i = 0; i < incidents.size(); i++) {
             int index = i;
             if (incidents.get(i).at() == 0) {
-                happen(index);
+                happen(incidents.get(i), index);
                 await(() -> children.haveSeen(index));
             }
         }
-        IntStream.range(0, incidents.size())
-                .filter(i -> incidents.get(i).at() > 0)
-                .forEach(
-                        i -> operator.schedule(() -> happen(i), incidents.get(i).at(), TimeUnit.NANOSECONDS));
+        new IncidentTimer(drawn, operator, this::happen).start();
     }
 
-    private void happen(int index) {
-        if (incidents.get(index) instanceof Incident.Crash crash) {
+    private void happen(Incident incident, int index) {
+        if (incident instanceof Incident.Crash crash) {
             killed.add(crash.process());
             children.kill(crash.process());
         }
         children.tell(index);
         try {
-            if (incidents.get(index) instanceof Incident.Restart restart) {
+            if (incident instanceof Incident.Restart restart) {
                 children.start(restart.process());
             }
         } catch (IOException e) {

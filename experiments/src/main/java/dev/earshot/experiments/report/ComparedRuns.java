@@ -1,6 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
@@ -12,8 +13,9 @@ import dev.earshot.experiments.statistics.RatioEstimator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -42,7 +44,8 @@ public final class ComparedRuns {
 
     private final Optional<PooledLatencies> pool;
     private final Optional<PooledLatencies> gaps;
-    private final boolean finishesWithinWarmUp;
+    private final Optional<Shortfall> shortfall;
+    private final boolean hasLengths;
     private final boolean mayStall;
     private final long watched;
     private final FinishedRuns finished;
@@ -66,10 +69,15 @@ public final class ComparedRuns {
         private final List<String> outcomes = new ArrayList<>();
         final Set<Long> shared = new HashSet<>();
         /** The values of all keys, for each setting whose runs are taken together. */
-        final Set<List<String>> settings = new LinkedHashSet<>();
+        private final Map<List<String>, Shortfall.Finder> settings = new LinkedHashMap<>();
+
+        private boolean hasLengths;
 
         /** @param part the part of its instances that the run decided */
-        void add(Run run, double part) {
+        void add(Run run, List<String> texts, double part) {
+            settings.computeIfAbsent(texts, any -> new Shortfall.Finder(NamedTimes.of(key -> texts.get(key.ordinal()))))
+                    .add(run.measured());
+            hasLengths |= !Double.isNaN(run.measured().get(Metric.LENGTH));
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
@@ -93,7 +101,7 @@ public final class ComparedRuns {
         this.decided = runs.decided.build().toArray();
         this.refuted = runs.refuted;
         this.origins = runs.origins;
-        this.settings = runs.settings;
+        this.settings = runs.settings.keySet();
         this.throughput = runs.instances.throughput();
         this.shared = runs.shared;
         this.medians = runs.medians;
@@ -102,11 +110,17 @@ public final class ComparedRuns {
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
         this.gaps = runs.instances.gaps();
-        this.finishesWithinWarmUp = runs.instances.anyFinishedWithinWarmUp();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
         this.finished = runs.finished;
         this.lacksHistograms = runs.instances.lacksHistograms();
+        this.hasLengths = runs.hasLengths;
+        boolean isUnmeasured =
+                runs.instances.anyFinishedWithinWarmUp() || (pool.isEmpty() && !lacksHistograms && finished.suffice());
+        this.shortfall = runs.settings.values().stream()
+                .flatMap(finder -> finder.found(1).stream())
+                .findFirst()
+                .or(() -> Optional.of(Shortfall.WITHIN_WARM_UP).filter(any -> isUnmeasured));
     }
 
     /**
@@ -137,9 +151,14 @@ public final class ComparedRuns {
         return statistic.isGap() ? gaps : pool;
     }
 
-    /** Whether the warm-up took all instances of all runs or, in a stored study, of the faster ones. */
-    public boolean isUnmeasured() {
-        return finishesWithinWarmUp || (pool.isEmpty() && !lacksHistograms);
+    /** Why they do not show what their study asks; empty if they do. */
+    public Optional<Shortfall> shortfall() {
+        return shortfall;
+    }
+
+    /** Whether they were made up to 0.9.0, when no study had to name its rules. */
+    public boolean predateNamedRules() {
+        return !hasLengths;
     }
 
     /** Whether runs of an earlier release kept only the medians of their instances. */

@@ -62,6 +62,11 @@ public record Comparison(
             return first.shared.stream().anyMatch(second.shared::contains);
         }
 
+        /** Whether the runs of a side have a {@link Shortfall}. Only false claims are compared then. */
+        public boolean hasShortfall() {
+            return first.shortfall().isPresent() || second.shortfall().isPresent();
+        }
+
         /** Whether just one side finished enough runs to be ranked. The speed of the other then says nothing. */
         public boolean isOneSided() {
             return first.finished().suffice() != second.finished().suffice();
@@ -69,7 +74,9 @@ public record Comparison(
 
         /** Whether only the second can be ranked, and the first hangs significantly more often. */
         public boolean endsHanging() {
-            return isOneSided() && first.finished().hangMoreThan(second.finished()) <= CostRatio.RISK;
+            return !hasShortfall()
+                    && isOneSided()
+                    && first.finished().hangMoreThan(second.finished()) <= CostRatio.RISK;
         }
 
         /** Whether both have the latencies of all instances. */
@@ -180,6 +187,9 @@ public record Comparison(
             if (one.second().decided() == 0 && one.first().decided() > 0) {
                 worse.get(one).add(Criterion.DECIDED);
             }
+            if (one.hasShortfall()) {
+                worse.get(one).retainAll(Set.of(Criterion.REFUTED));
+            }
             if (one.second().refuted() > 0 && one.first().refuted() == 0) {
                 worse.get(one).add(Criterion.REFUTED);
             }
@@ -213,10 +223,8 @@ public record Comparison(
         return open;
     }
 
-    /** A warm-up that took all instances leaves no run to compare. */
     private static boolean hasTooFewRuns(Compared one, double risk) {
-        return Difference.least(one.first().runs(), one.second().runs()) > risk
-                || Stream.of(one.first(), one.second()).anyMatch(ComparedRuns::isUnmeasured);
+        return Difference.least(one.first().runs(), one.second().runs()) > risk || one.hasShortfall();
     }
 
     /**
@@ -360,9 +368,8 @@ public record Comparison(
                 List<String> setting = new ArrayList<>(texts);
                 ignored.forEach(key -> setting.set(key.ordinal(), "any"));
                 ComparedRuns.Builder runs = found.computeIfAbsent(setting, key -> new ComparedRuns.Builder());
-                runs.add(run, part);
-                runs.settings.add(texts);
                 try {
+                    runs.add(run, texts, part);
                     addInstances(runs, run, texts);
                 } catch (IllegalArgumentException e) {
                     throw broken(file, line);

@@ -72,11 +72,8 @@ final class Headline {
         } else if (rankings.isEmpty()) {
             return new Finding(
                     "No setting is ranked, since the values of " + x.name() + " measure different things", all);
-        } else if (verdicts.isEmpty() && !unmeasured().isEmpty()) {
-            return new Finding(
-                    "No setting is ranked, since " + ToldResults.enumeration(unmeasured(), MAX_NAMED)
-                            + " ended within the warm-up",
-                    all);
+        } else if (verdicts.isEmpty() && obstacle().isPresent()) {
+            return new Finding("No setting is ranked, since " + obstacle().get(), all);
         } else if (verdicts.isEmpty()) {
             return new Finding("No setting is ranked, since none " + conditions(), all);
         } else if (verdicts.size() == 1) {
@@ -94,12 +91,8 @@ final class Headline {
         return new Finding(scope + ", " + compared.text(), compared.about());
     }
 
-    private List<String> unmeasured() {
-        return rankings.stream()
-                .flatMap(ranking -> ranking.unmeasured().stream())
-                .map(this::name)
-                .distinct()
-                .toList();
+    private Optional<String> obstacle() {
+        return rankings.stream().flatMap(ranking -> ranking.obstacle().stream()).findFirst();
     }
 
     /** What the settings that were left out failed to do. */
@@ -108,8 +101,10 @@ final class Headline {
         if (!summary.settings().stream().allMatch(SettingSummary::finishes)) {
             conditions.add("finished " + FinishedRuns.PERCENT + " % of the runs");
         }
-        if (summary.settings().stream().anyMatch(it -> it.sample(goal).isEmpty())) {
-            conditions.add("outlasted the warm-up" + (unmeasured().isEmpty() ? "" : " along with all rivals"));
+        if (obstacle().isPresent()) {
+            conditions.add("ran long enough along with all rivals");
+        } else if (summary.settings().stream().anyMatch(it -> it.sample(goal).isEmpty())) {
+            conditions.add("outlasted the warm-up");
         }
         if (summary.sum(Metric.BROKEN) > 0) {
             conditions.add("ran without violating a claim");

@@ -375,7 +375,15 @@ final class Plots {
                                             "",
                                             name,
                                             style,
-                                            tail(all, setting.setting().limit().toNanos()));
+                                            tail(
+                                                    all,
+                                                    setting.setting()
+                                                                    .workload()
+                                                                    .design()
+                                                                    .duration()
+                                                            + (double) setting.setting()
+                                                                    .limit()
+                                                                    .toNanos()));
                                 }));
             }
             plots.put(TAIL + file + (lines.size() == 1 ? "" : "-" + number), tail);
@@ -393,7 +401,7 @@ final class Plots {
     }
 
     /** Points at equal distances on the logarithmic axis of shares. Undecided instances keep the line up until the limit. */
-    private static List<Point> tail(LatencyHistogram all, long limit) {
+    private static List<Point> tail(LatencyHistogram all, double limit) {
         double count = all.count();
         List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 1)));
         IntStream.rangeClosed(0, STEPS)
@@ -402,7 +410,8 @@ final class Plots {
                 .distinct()
                 .forEach(nanos -> points.add(new Point(nanos / 1e6, Math.max(1, all.above(nanos)) / count)));
         points.add(new Point(
-                (all.undecided() > 0 ? limit : all.longestDecided()) / 1e6, Math.max(1, all.undecided()) / count));
+                Math.max(all.undecided() > 0 ? limit : 0, all.longestDecided()) / 1e6,
+                Math.max(1, all.undecided()) / count));
         points.removeIf(point -> point.x() == 0);
         return points;
     }

@@ -54,13 +54,19 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
         return settings.stream().filter(it -> !violates(it)).toList();
     }
 
-    /** The settings that ended within the warm-up. They may be the fastest, so no other is ranked. */
-    List<SettingSummary> unmeasured() {
-        return safe().stream().filter(SettingSummary::isUnmeasured).toList();
+    /** Which settings have which {@link Shortfall}, as in {@code timeout=20ms ended within the warm-up}; empty if none has one. */
+    Optional<String> obstacle() {
+        Map<String, List<String>> values = new LinkedHashMap<>();
+        safe().forEach(setting -> setting.shortfall()
+                .ifPresent(it -> values.computeIfAbsent(it.what(), any -> new ArrayList<>())
+                        .add(valueOfX(setting))));
+        return values.entrySet().stream()
+                .map(it -> x.name() + "=" + String.join(", ", it.getValue()) + " " + it.getKey())
+                .reduce((one, other) -> one + ", and " + other);
     }
 
     private List<SettingSummary> compared() {
-        return unmeasured().isEmpty() ? safe() : List.of();
+        return obstacle().isEmpty() ? safe() : List.of();
     }
 
     /**
@@ -96,7 +102,7 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
      */
     public Optional<String> sentence() {
         Map<Setting, CostRatio> ratios = ratios();
-        boolean isMeasured = unmeasured().isEmpty();
+        boolean isMeasured = obstacle().isEmpty();
         if (isMeasured && ratios.isEmpty() && settings.stream().noneMatch(Ranking::violates)) {
             return Optional.empty();
         }
@@ -106,8 +112,9 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
         Map<String, List<String>> byAnswer = new LinkedHashMap<>();
         for (SettingSummary other : settings) {
             CostRatio ratio = ratios.get(other.setting());
-            boolean isCandidate =
-                    isMeasured ? isJudged(ratio, Verdict.CANNOT_TELL) : other.finishes() && !violates(other);
+            boolean isCandidate = isMeasured
+                    ? isJudged(ratio, Verdict.CANNOT_TELL)
+                    : (other.finishes() || other.shortfall().isPresent()) && !violates(other);
             if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {
@@ -122,11 +129,9 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
     }
 
     private String whyNoWinner(List<String> tied) {
-        List<String> unmeasured = unmeasured().stream().map(this::valueOfX).toList();
-        if (!unmeasured.isEmpty()) {
-            return "cannot tell, since " + x.name() + "=" + String.join(", ", unmeasured) + " ended within the warm-up";
-        }
-        return tied.isEmpty() ? "none" : "cannot tell which of " + x.name() + "=" + String.join(", ", tied);
+        return obstacle()
+                .map("cannot tell, since "::concat)
+                .orElse(tied.isEmpty() ? "none" : "cannot tell which of " + x.name() + "=" + String.join(", ", tied));
     }
 
     private static String words(CostRatio ratio) {

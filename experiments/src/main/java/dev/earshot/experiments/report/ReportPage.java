@@ -78,6 +78,7 @@ final class ReportPage {
             paragraph(experiment.question(), "question");
         }
         summary.lacking().forEach(sentence -> paragraph("undecided: " + sentence, "warning"));
+        summary.unanswered().forEach(sentence -> paragraph("undecided: " + sentence, "warning"));
         paragraph(Headline.of(summary), "headline");
         paragraph(summary.rules(), "muted");
         out.append(PlotFigure.ofMain(main));
@@ -190,7 +191,7 @@ final class ReportPage {
         close();
         out.append("</div>\n");
         ranked.stream()
-                .filter(ranking -> !ranking.unmeasured().isEmpty())
+                .filter(ranking -> ranking.obstacle().isPresent())
                 .flatMap(ranking -> ranking.sentence().stream())
                 .forEach(sentence -> paragraph(sentence, "warning"));
     }

@@ -1,7 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.RunDesign;
+import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
@@ -81,14 +81,23 @@ public record SettingSummary(
         return finished().suffice();
     }
 
-    /** Whether nothing hangs, but its warm-up left no figure to trust. It may then be the fastest. */
-    public boolean isUnmeasured() {
-        return finishesWithinWarmUp || (latencies.isEmpty() && !lacksHistograms && finishes());
+    /** Why its runs do not show what the study asks; empty if they do. */
+    public Optional<Shortfall> shortfall() {
+        return shortfallOf(runs.size());
     }
 
-    /** Whether a run was still deciding when the limit ended it. */
-    public boolean isCutOff() {
-        return sum(Metric.CUT_OFF) > 0;
+    /** The same, if it had this many such runs. More runs are more likely to meet a random fault. */
+    public Optional<Shortfall> shortfallOf(int count) {
+        Shortfall.Finder finder =
+                new Shortfall.Finder(NamedTimes.of(key -> setting.texts().getOrDefault(key, key.byDefault())));
+        runs.forEach(run -> finder.add(run.measured()));
+        return finder.found((double) count / runs.size())
+                .or(() -> Optional.of(Shortfall.WITHIN_WARM_UP).filter(any -> isUnmeasured()));
+    }
+
+    /** Whether nothing hangs, but its warm-up left no figure to trust. */
+    public boolean isUnmeasured() {
+        return finishesWithinWarmUp || (latencies.isEmpty() && !lacksHistograms && finishes());
     }
 
     /** What a table says of it, if it is not ranked. */
@@ -105,19 +114,6 @@ public record SettingSummary(
                                 .distinct()
                                 .count()
                         == 1;
-    }
-
-    /** Whether its load has steps, and its runs are known to stop proposing before the first. */
-    boolean endsBeforeLoadSteps() {
-        long step = setting.workload().load().nextStep(0);
-        RunDesign design = setting.workload().design();
-        if (step == Long.MAX_VALUE || design.duration() > 0) {
-            return step < Long.MAX_VALUE && !design.proposesAt(step);
-        }
-        double[] measured = values(Metric.MEASURED);
-        return design.warmInstances() == 0
-                && measured.length > 0
-                && Arrays.stream(measured).allMatch(nanos -> design.warmNanos() + nanos < step);
     }
 
     /** The figure of every run that has it. */

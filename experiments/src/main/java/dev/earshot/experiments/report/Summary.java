@@ -163,6 +163,19 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         return settings.stream().map(SettingSummary::origins).reduce(ResultOrigins.NONE, ResultOrigins::plus);
     }
 
+    /** A sentence for each {@link Shortfall} of its settings. */
+    public List<String> unanswered() {
+        Map<Shortfall, List<String>> labels = new LinkedHashMap<>();
+        settings.forEach(setting -> setting.shortfall()
+                .ifPresent(it ->
+                        labels.computeIfAbsent(it, any -> new ArrayList<>()).add(label(setting))));
+        List<String> sentences = new ArrayList<>();
+        labels.forEach((shortfall, some) ->
+                sentences.add((some.size() == settings.size() ? "the study" : ToldResults.enumeration(some, MOST_NAMED))
+                        + " " + shortfall.what() + "; " + shortfall.remedy()));
+        return sentences;
+    }
+
     /** The line that names the rules of the runtime. */
     public String rules() {
         return RuntimeHelp.rules(experiment.axes().get(Key.RULES));
@@ -213,6 +226,10 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         data.put("cells", settings.stream().map(this::data).toList());
         if (!lacking.isEmpty()) {
             data.put("lacking", lacking);
+        }
+        List<String> unanswered = unanswered();
+        if (!unanswered.isEmpty()) {
+            data.put("unanswered", unanswered);
         }
         return data;
     }
@@ -297,7 +314,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
                     + " --replace measures them anew, after the warm-up");
         }
         if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
-            notes.add("where latencies are missing, no instance came after the warm-up; shorten that, or raise limit");
+            notes.add("where latencies are missing, no instance came after the warm-up");
         }
         experiment.until().ifPresent(rule -> {
             long open = settings.stream()
@@ -316,13 +333,6 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         if (settings.stream().anyMatch(SettingSummary::replaysOneRun)) {
             notes.add("all runs of some settings have the same latencies, so they say no more than one run;"
                     + " give a trace the option 'start random' if it lacks that, or add a random fault or load");
-        }
-        if (settings.stream().anyMatch(SettingSummary::endsBeforeLoadSteps)) {
-            notes.add("runs ended before the first step of their load; give a duration that includes the steps");
-        }
-        if (sum(Metric.CUT_OFF) > 0) {
-            notes.add("limit is too short: runs were still deciding when it cut off " + sum(Metric.CUT_OFF) + " of "
-                    + instances() + " instances, which latencies leave out; raise limit, or give a duration");
         }
         notes.addAll(UnsafeProtocols.warnings(settings, experiment.varied()));
         return notes;

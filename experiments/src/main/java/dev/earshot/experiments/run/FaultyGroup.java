@@ -1,30 +1,29 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.processes.IncidentTimer;
 import dev.earshot.runtime.akka.Group;
 import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A recorded and watched group on Akka, with the faults of one setting. */
 public final class FaultyGroup implements AutoCloseable {
     private final Group<Object, Object> group;
-    private final List<Incident> incidents;
+    private final DrawnFaults drawn;
     private final AtomicReference<PidSet> crashed = new AtomicReference<>(PidSet.empty());
     private final ScheduledExecutorService operator = Executors.newSingleThreadScheduledExecutor();
 
-    FaultyGroup(Parameters parameters, Parameters.Drawn drawn, Faults faults, long coins, int mostInstances) {
-        this.incidents = drawn.incidents();
+    FaultyGroup(Parameters parameters, DrawnFaults drawn, Faults faults, long coins, int mostInstances) {
+        this.drawn = drawn;
         GroupBuilder<Object, Object> builder = Group.ofAny(parameters.n(), parameters.protocol());
         parameters.suspectAfter().ifPresentOrElse(builder::suspectAfter, builder::neverSuspect);
         this.group = builder.policy(parameters.policy())
@@ -56,7 +55,7 @@ public final class FaultyGroup implements AutoCloseable {
      * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
      */
     public static void rehearse(Setting setting, long seed) throws InterruptedException {
-        new RealRun(setting.parameters().brief(), seed).run();
+        RealRun.rehearse(setting.parameters(), seed);
     }
 
     /** The group. */
@@ -67,13 +66,8 @@ public final class FaultyGroup implements AutoCloseable {
     /** Starts injecting the planned faults, each at its time. Faults due at time 0 have happened when this returns. */
     public void begin() {
         Target target = new Target(group, crashed);
-        for (Incident incident : incidents) {
-            if (incident.at() == 0) {
-                incident.on(target);
-            } else {
-                operator.schedule(() -> incident.on(target), incident.at(), TimeUnit.NANOSECONDS);
-            }
-        }
+        drawn.incidents().stream().filter(incident -> incident.at() == 0).forEach(incident -> incident.on(target));
+        new IncidentTimer(drawn, operator, (incident, index) -> incident.on(target)).start();
     }
 
     /** The processes that have crashed so far. Without journals, they are lost to the instances of that time. */

@@ -38,6 +38,9 @@ public final class Measurements {
     /** The names under which they are stored. */
     public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES);
 
+    /** The place of the longest gap, with which the columns of 0.9.0 end. */
+    static final int GAP_AT = COLUMNS.indexOf(Metric.LONGEST_GAP.column());
+
     private static final Map<String, Metric> METRICS =
             Stream.of(Metric.values()).collect(Collectors.toMap(Metric::column, metric -> metric));
     private static final Set<Metric> QUANTILES = Set.of(
@@ -113,6 +116,9 @@ public final class Measurements {
      * stored run that sidelined nobody.
      */
     int layout() {
+        if (!Double.isNaN(get(Metric.LENGTH))) {
+            return 8;
+        }
         if (!Double.isNaN(get(Metric.LONGEST_GAP)) || !Double.isNaN(get(Metric.WARM_UP))) {
             return 7;
         }
@@ -146,8 +152,8 @@ public final class Measurements {
     }
 
     /**
-     * Whether the run decided all that it proposed, or was past its warm-up and still deciding at its limit. A run that is
-     * too slow for its warm-up has no latencies, so the faster runs alone would speak for its setting.
+     * Whether the run did not hang: it decided all that it proposed, or is a stored one that was past its warm-up and still
+     * deciding when its limit cut it off.
      */
     public boolean isFinished() {
         if (get(Metric.CUT_OFF) > 0) {

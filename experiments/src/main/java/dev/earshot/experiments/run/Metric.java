@@ -96,14 +96,20 @@ public enum Metric {
     NOTICES("notices", "the part that says that a process is done, or forwards its result"),
     /** What an expiry costs. */
     TIMEOUT_MEAN("timeout_mean_ns", "mean timeout that rounds were given; empty on the engine processes"),
-    /** What the limit left no time for. */
-    CUT_OFF("cut_off", "instances for which a healthy run had no time before the limit; they have no latency"),
+    /** What the limit of a stored run left no time for. */
+    CUT_OFF(
+            "cut_off",
+            "0; up to 0.9.0, the instances for which a run had no time before the limit; they have no latency"),
     /** What came on top of the instances that are measured. */
     WARM_UP("warm_up_instances", "instances of a warm-up that came before the others; empty without such a warm-up"),
     /** How long the group seemed to be down. */
     LONGEST_GAP(
             "longest_gap_ns",
-            "longest time without a decision after the warm-up; if the run did not finish, the last gap ends at the limit");
+            "longest time without a decision after the warm-up; if the run did not finish, the last gap ends at the limit"),
+    /** How long the run lasted. Runs without it had a limit on their whole length. */
+    LENGTH(
+            "length_ns",
+            "time until the last decision or the end of the duration; until the limit if the run did not finish");
 
     /** The metrics that count the rounds in which a predicate held, and the names of these. */
     public static final Map<Metric, String> PREDICATES = predicates();

@@ -76,10 +76,7 @@ public final class PooledRuns {
         addGap(run);
         if (measured.histogram().isPresent()) {
             LatencyHistogram latencies = measured.histogram().get();
-            double cutOff = measured.get(Metric.CUT_OFF);
-            // under a rate, a slow run has as many arrivals as a fast one
-            parts.add(new PooledLatencies.RunLatencies(
-                    run.seed(), latencies, cutOff > 0 && !stalls.openLoop() ? cutOff : 0));
+            parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
             throughput.add(run.seed(), (double) latencies.decided(), measured.get(Metric.MEASURED) / 1e9);
             anyFinishedWithinWarmUp |= latencies.count() == 0
                     && Double.isNaN(measured.get(Metric.WARM_UP))

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -26,6 +27,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +76,8 @@ final class RealRun {
     /** New JVMs run this many instances before anything is measured. */
     private static final int WARM_UP = 300;
 
+    private static final long REHEARSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Parameters parameters;
     private final LongSupplier clock;
     private final SplittableRandom random;
@@ -88,7 +92,7 @@ final class RealRun {
 
     private final Faults faults;
     private final long coins;
-    private final Parameters.Drawn drawn;
+    private final DrawnFaults drawn;
     private final long change;
     private BrokenRun broken;
     private List<Pid> down = List.of();
@@ -98,6 +102,9 @@ final class RealRun {
     private long arrival;
 
     private int proposed;
+    private long lastProposal;
+    /** What ends from this time on is too late. */
+    private volatile long givenUpAt = Long.MAX_VALUE;
 
     RealRun(Parameters parameters, long seed) {
         this(parameters, seed, System::nanoTime);
@@ -116,6 +123,13 @@ final class RealRun {
         this.coins = random.nextLong();
         this.drawn = parameters.draw(seed);
         this.change = drawn.change();
+    }
+
+    /** Runs the setting for a second at most, to have code loaded and compiled. */
+    static void rehearse(Parameters parameters, long seed) throws InterruptedException {
+        RealRun run = new RealRun(parameters.brief(), seed);
+        run.givenUpAt = REHEARSAL_NANOS;
+        run.run();
     }
 
     Optional<BrokenRun> broken() {
@@ -198,10 +212,7 @@ final class RealRun {
     }
 
     private Measurements measured(Traffic traffic) {
-        long limit = parameters.limit().toNanos();
         closeTrailing();
-        long unproposed = parameters.load().rate() > 0 && totals.hasMore(arrival) ? arrival : limit;
-        totals.ends(open.isEmpty() ? unproposed : open.get(0).at());
         open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
         omitted();
         return totals.measured(traffic);
@@ -218,33 +229,47 @@ final class RealRun {
         open.removeAll(new HashSet<>(trailing));
     }
 
-    /** Proposes what the load allows until all have ended or the time is up. */
+    /** Proposes what the load allows, until all instances have ended or one has waited for the whole limit. */
     private void propose(Proposals group, BooleanSupplier failed, Consumer<Finished> ends) throws InterruptedException {
-        long limit = parameters.limit().toNanos();
+        boolean hasRate = parameters.load().rate() > 0;
         int ended = 0;
-        Set<Due> inWindow = new HashSet<>();
+        Set<Due> inWindow = new LinkedHashSet<>();
         while (true) {
             long now = now();
-            boolean more = totals.hasMore(parameters.load().rate() > 0 ? arrival : now);
-            if ((ended == proposed && !more) || now >= limit || failed.getAsBoolean()) {
+            boolean more = totals.hasMore(hasRate ? arrival : now);
+            long nextProposal = hasRate ? arrival : now;
+            long deadline = deadline(
+                    !inWindow.isEmpty() ? inWindow.iterator().next().at() : more ? nextProposal : lastProposal);
+            // if this thread has stalled, an instance may have ended in time without its knowing
+            if ((ended == proposed && !more) || (now >= deadline && events.isEmpty()) || failed.getAsBoolean()) {
+                givenUpAt = deadline;
+                totals.endsAt(deadline);
                 return;
             }
             boolean room = more && inWindow.size() < parameters.load().at(now).window();
-            if (room && now >= arrival) {
-                inWindow.add(proposeOne(group, parameters.load().rate() > 0 ? arrival : now));
+            if (room && now >= arrival && now < deadline) {
+                inWindow.add(proposeOne(group, nextProposal));
                 next();
                 continue;
             }
-            long until = Math.min(limit, room ? arrival : parameters.load().nextStep(now));
+            long until = Math.min(deadline, room ? arrival : parameters.load().nextStep(now));
             Event next = events.poll(until - now, TimeUnit.NANOSECONDS);
-            if (next != null) {
-                inWindow.remove(next.due());
-            }
             if (next instanceof Finished end) {
                 ended++;
                 ends.accept(end);
             }
+            if (next instanceof EndedEarly || (next instanceof Finished end && !isLate(end))) {
+                inWindow.remove(next.due());
+            }
         }
+    }
+
+    private long deadline(long proposedAt) {
+        return Math.min(givenUpAt, parameters.limit().deadline(proposedAt));
+    }
+
+    private boolean isLate(Finished end) {
+        return end.at() >= deadline(end.due().at());
     }
 
     private long now() {
@@ -260,15 +285,14 @@ final class RealRun {
 
     /** Those that were due before the limit and are not proposed any more are undecided, too. */
     private void omitted() {
-        while (parameters.load().rate() > 0
-                && totals.hasMore(arrival)
-                && arrival < parameters.limit().toNanos()) {
+        while (parameters.load().rate() > 0 && totals.hasMore(arrival) && arrival < givenUpAt) {
             totals.undecided(totals.propose(arrival), arrival, Double.POSITIVE_INFINITY, change);
             next();
         }
     }
 
     private Due proposeOne(Proposals group, long at) {
+        lastProposal = at;
         Due due = new Due(totals.propose(at), at);
         List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
         open.add(due);
@@ -282,7 +306,7 @@ final class RealRun {
     private void hasResult(Due due, int result) {
         if (parameters.design().end().isEarlyAt(result, parameters.n())) {
             long at = now();
-            if (at < parameters.limit().toNanos()) {
+            if (at < deadline(due.at())) {
                 earlyEnds.put(due, at);
                 events.add(new EndedEarly(due));
             }
@@ -337,9 +361,7 @@ final class RealRun {
         }
         Optional<RunRecord> recorded = Optional.ofNullable(end.decisions()).flatMap(Decisions::record);
         Optional<BrokenRun> undefined = recorded.flatMap(record -> undefined(end.decisions(), record));
-        if (thrown == null
-                && undefined.isEmpty()
-                && end.at() >= parameters.limit().toNanos()) {
+        if (thrown == null && undefined.isEmpty() && isLate(end)) {
             countedOpen.add(end.due());
             count(ResultOrigins.of(end.decisions()), recorded.orElseThrow());
             return;

@@ -19,9 +19,10 @@ public final class Rows {
     public static final String FILE = "runs.csv";
 
     /**
-     * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0.
+     * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0, and 7 is
+     * that of 0.9.0.
      */
-    static final int LAYOUT = 7;
+    static final int LAYOUT = 8;
 
     /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
     private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
@@ -113,7 +114,10 @@ public final class Rows {
             fields.addAll(measured.subList(Measurements.OVERRIDDEN_AT + 1, Measurements.SIDELINED_AT + 1));
         }
         if (layout >= 7) {
-            fields.addAll(measured.subList(Measurements.SIDELINED_AT + 1, measured.size()));
+            fields.addAll(measured.subList(Measurements.SIDELINED_AT + 1, Measurements.GAP_AT + 1));
+        }
+        if (layout >= 8) {
+            fields.addAll(measured.subList(Measurements.GAP_AT + 1, measured.size()));
         }
         return String.join(",", fields);
     }

@@ -51,9 +51,8 @@ final class RunTotals {
 
     private long armed;
     private double timeouts;
-    private long longest;
-    /** Whether the run was healthy at its limit, so that what is still open has no latency. */
-    private boolean cutOff;
+    /** When the run was given up, if it has not decided all its instances. */
+    private long givenUpAt = Long.MAX_VALUE;
 
     RunTotals(Parameters parameters) {
         this.parameters = parameters;
@@ -77,17 +76,9 @@ final class RunTotals {
         plot(at, TimeSeries.Sum.TIMEOUT, nanos);
     }
 
-    /**
-     * The run ends, and its open instances are reported next. It is healthy if the oldest of them, proposed at this time,
-     * is not overdue: the others took at least half as long, and leaving it out hides at most a tenth of the run. A
-     * closed loop builds no backlog, so it may hide more if such a wait is usual.
-     */
-    void ends(long oldest) {
-        long limit = parameters.limit().toNanos();
-        long waited = limit - oldest;
-        boolean overdue = waited > 2 * longest
-                || (waited > limit / 10 && (parameters.load().rate() > 0 || waited > 2 * latencies.at(0.9)));
-        cutOff = !parameters.design().former() && decided > 0 && decided == count && !overdue;
+    /** The run ends by this time, and its open instances are reported next. */
+    void endsAt(long time) {
+        givenUpAt = time;
     }
 
     /** Whether the run is to have a further instance, which is due at this time. */
@@ -133,9 +124,6 @@ final class RunTotals {
         if (rows != null) {
             rows.accept(InstanceCsv.row(number, proposed, latency, executedRounds, warmUp));
         }
-        if (Double.isNaN(latency)) {
-            return;
-        }
         latencies.add(latency);
         plot(proposed, TimeSeries.Sum.PROPOSED, 1);
         plot(proposed, TimeSeries.Sum.LATENCY, latency);
@@ -147,14 +135,13 @@ final class RunTotals {
             afterWarmUp.add(latency);
             lastWarmDecision = Math.max(lastWarmDecision, proposed + (long) latency);
         } else {
-            afterWarmUp.addUndecided(1, parameters.limit().toNanos() - proposed);
+            afterWarmUp.addUndecided(1, Math.min(givenUpAt, parameters.limit().deadline(proposed)) - proposed);
         }
     }
 
     /** An instance has ended with results; times from the start of the run. Unknown rounds are not a number. */
     void decided(long number, long proposed, double first, long last, double executedRounds, long change) {
         decided++;
-        longest = Math.max(longest, last - proposed);
         // an open loop proposes its first instance at once, on top of its rate
         plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
@@ -171,10 +158,7 @@ final class RunTotals {
 
     /** An instance has not ended before the limit; the first result came at this time, or never. */
     void undecided(long number, long proposed, double first, long change) {
-        ended(number, proposed, cutOff ? Double.NaN : Double.POSITIVE_INFINITY, Double.NaN);
-        if (cutOff) {
-            return;
-        }
+        ended(number, proposed, Double.POSITIVE_INFINITY, Double.NaN);
         addFirst(first - proposed);
         if (change >= proposed) {
             afterChange.add(Double.POSITIVE_INFINITY);
@@ -236,10 +220,10 @@ final class RunTotals {
         double closings =
                 sums[Metric.ENOUGH.ordinal()] + sums[Metric.TIMEOUT.ordinal()] + sums[Metric.CATCH_UP.ordinal()];
         double seen = sums[Metric.ROUNDS_SEEN.ordinal()];
-        double seconds = (decided == planned()
-                        ? Math.max(lastDecision, parameters.design().duration())
-                        : parameters.limit().toNanos())
-                / 1e9;
+        long length = decided == planned()
+                ? Math.max(lastDecision, parameters.design().duration())
+                : givenUpAt;
+        double seconds = length / 1e9;
         double median = rounds.at(0.5);
         return withHistogram(measured)
                 .set(Metric.PROPOSED, count)
@@ -255,11 +239,10 @@ final class RunTotals {
                 .set(Metric.SIGNALS, traffic.signals() / decisions)
                 .set(Metric.NOTICES, traffic.notices() / decisions)
                 .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
-                .set(Metric.CUT_OFF, cutOff ? planned() - decided : 0)
+                .set(Metric.CUT_OFF, 0)
+                .set(Metric.LENGTH, length)
                 .set(Metric.WARM_UP, parameters.design().addsWarmUp() ? addedWarmUp() : Double.NaN)
-                .set(
-                        Metric.LONGEST_GAP,
-                        gap.until(decided == count ? 0 : parameters.limit().toNanos()))
+                .set(Metric.LONGEST_GAP, gap.until(decided == count ? 0 : givenUpAt))
                 .series(series)
                 .origins(origins)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
@@ -275,14 +258,14 @@ final class RunTotals {
     }
 
     private Measurements withHistogram(Measurements measured) {
-        if (parameters.load().rate() == 0 && series == null && !cutOff) {
+        if (parameters.load().rate() == 0 && series == null) {
             // in a closed loop, an instance that hangs would otherwise hide all that wait behind it
             afterWarmUp.addUndecided(
                     planned() - Math.max(count, parameters.design().warmInstances()), 0);
         }
         LatencyHistogram all = afterWarmUp.latencies();
-        long end = all.undecided() > 0 || cutOff && decided < count || count < planned()
-                ? parameters.limit().toNanos()
+        long end = all.undecided() > 0 || count < planned()
+                ? givenUpAt
                 : Math.max(lastWarmDecision, parameters.design().duration());
         return measured.histogram(all)
                 .set(

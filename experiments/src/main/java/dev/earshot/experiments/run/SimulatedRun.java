@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.processes.Traffic;
@@ -52,12 +53,13 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final List<MeasuredInstance<P>> finished = new ArrayList<>();
 
     private final RunTotals totals;
-    private final long limit;
     private final long change;
     private BrokenRun broken;
     private final MessageMeter meter;
     /** When the next instance is due, in an open loop. */
     private long arrival;
+
+    private long lastProposal;
 
     /**
      * A run that has not begun.
@@ -73,8 +75,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.random = new SplittableRandom(seed);
         this.monitoring = new SplittableRandom(Long.reverse(seed) + 1);
         this.monitored = parameters.design().monitored();
-        this.limit = parameters.limit().toNanos();
-        Parameters.Drawn drawn = parameters.draw(seed);
+        DrawnFaults drawn = parameters.draw(seed);
         this.change = drawn.change();
         this.meter = new MessageMeter(timeout -> totals.armed(now(), timeout));
         this.simulation = parameters.simulation(protocol, drawn, random, Optional.of(meter));
@@ -83,7 +84,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Runs it to its end or limit. */
+    /** Runs it until it has finished, or an instance has waited for the whole limit. */
     public Measurements run() {
         return run(() -> false);
     }
@@ -94,7 +95,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         if (parameters.load().rate() == 0) {
             parameters.load().steps().keySet().forEach(time -> simulation.at(time, this::proposeMore));
         }
-        while (!isOver() && !stop.getAsBoolean() && simulation.advance(limit)) {
+        while (!isOver() && !stop.getAsBoolean() && simulation.advance(deadline())) {
             for (int i = 0; closed() && parameters.load().rate() == 0 && proposeMore(); i++) {
                 if (i == MAX_AT_ONCE) {
                     requireCountedInstances();
@@ -103,9 +104,15 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
             }
         }
         trailing.forEach(this::close);
-        totals.ends(open.isEmpty() ? limit : open.get(0).proposed);
+        totals.endsAt(deadline());
         open.forEach(this::close);
         return totals.measured(Traffic.of(meter, simulation.counts()));
+    }
+
+    /** That of the oldest open instance. Without one, the run waits for the next arrival, or for trailing processes. */
+    private long deadline() {
+        long since = open.isEmpty() ? (hasMore() ? Math.max(arrival, now()) : lastProposal) : open.get(0).proposed;
+        return parameters.limit().deadline(since);
     }
 
     /** Time stands still, so only a number of instances can end the run. */
@@ -205,6 +212,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     }
 
     private void propose() {
+        lastProposal = now();
         long number = totals.propose(now());
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,

@@ -36,7 +36,7 @@ public record SingleInstance<P extends RoundProcess<?, ?>>(Episode<P> episode, l
             Setting setting, Protocol<P> protocol, long seed, List<?> inputs, BooleanSupplier stop) {
         Parameters parameters = setting.parameters();
         Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
-        long limit = parameters.limit().toNanos();
+        long limit = parameters.limit().deadline(0);
         Episode<P> episode = Episode.start(simulation, protocol, 1, inputs);
         while (!episode.isOver() && episode.broken().isEmpty() && !stop.getAsBoolean() && simulation.advance(limit)) {
             // until something comes of it

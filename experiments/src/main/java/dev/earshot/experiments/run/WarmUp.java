@@ -23,7 +23,7 @@ final class WarmUp {
         long start = System.nanoTime();
         for (int i = 0; i < Math.max(FEWEST, settings.size()) && System.nanoTime() - start < MOST_NANOS; i++) {
             Setting setting = settings.get(i % settings.size());
-            new RealRun(setting.parameters().brief(), setting.seed(seed, -1 - i)).run();
+            RealRun.rehearse(setting.parameters(), setting.seed(seed, -1 - i));
             warm.add(setting.index());
         }
     }

@@ -131,12 +131,8 @@ public record FaultSchedule(
                 : this;
     }
 
-    /**
-     * The keys of an experiment that give this schedule; those that it does not need are left out.
-     *
-     * @param patience how long the run goes on once the network is stable
-     */
-    public Map<Key, String> texts(long patience) {
+    /** The keys of an experiment that give this schedule; those that it does not need are left out. */
+    public Map<Key, String> texts() {
         Map<Key, String> texts = new EnumMap<>(Key.class);
         texts.put(Key.DELAY, delayText());
         of(Kind.CUT).forEach(it -> texts.merge(Key.PARTITION, it.text(), FaultSchedule::plus));
@@ -155,13 +151,12 @@ public record FaultSchedule(
         if (sync > 0 || restarts) {
             texts.put(Key.JOURNAL, Outage.time(sync));
         }
-        texts.put(Key.LIMIT, Outage.time(stableAt() + patience));
         return texts;
     }
 
     /** The same as changes to a setting, whose clocks and timeouts stay for the processes without a quirk. */
-    Map<Key, String> texts(Setting base, long patience) {
-        Map<Key, String> texts = texts(patience);
+    Map<Key, String> texts(Setting base) {
+        Map<Key, String> texts = texts();
         texts.computeIfPresent(Key.TIMEOUT, (key, own) -> base.texts().get(key) + " + " + own);
         if (!Key.CLOCKS.byDefault().equals(base.texts().get(Key.CLOCKS))) {
             texts.computeIfPresent(Key.CLOCKS, (key, own) -> base.texts().get(key) + " + " + own);

@@ -51,7 +51,7 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
 
     /** The setting of a schedule. */
     public Setting setting(FaultSchedule schedule) {
-        return base.with(schedule.texts(base, base.limit().toNanos()));
+        return base.with(schedule.texts(base));
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
         PidSet live = schedule.steady();
         long links = (long) schedule.n() * schedule.n();
         long stableAt = schedule.stableAt();
-        long limit = parameters.limit().toNanos();
+        long limit = parameters.limit().deadline(0);
         long askAt = 0;
         // a process with a quirk may never get a result
         BooleanSupplier isOver = () -> episode.isOver() || (!schedule.quirks().isEmpty() && hasResults(episode, live));

@@ -94,7 +94,7 @@ public final class LoadedScheduleRunner<P extends RoundProcess<?, ?>>
     }
 
     private Setting setting(FaultSchedule schedule, double share, long duration) {
-        Map<Key, String> texts = schedule.texts(base, 0);
+        Map<Key, String> texts = schedule.texts(base);
         String rate = new BigDecimal(share * capacity, new MathContext(3)).toPlainString();
         texts.put(Key.LOAD, "rate(" + rate + "/s)");
         texts.put(Key.DURATION, Outage.time(duration));

@@ -41,16 +41,14 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
      * @param spread from the variation between runs, as a logarithm; it shrinks with the root of their number
      * @param unseen the fraction that events outside the sample could add; it shrinks with their number
      * @param offset a factor that more runs do not change
-     * @param cutOff a further factor for the instances that the limit has cut off; only a higher limit changes it
      */
-    public record Margin(double spread, double unseen, double offset, double cutOff) {
+    public record Margin(double spread, double unseen, double offset) {
         Margin(double spread, double unseen) {
-            this(spread, unseen, 1, 1);
+            this(spread, unseen, 1);
         }
 
         double factor(double growth) {
             return offset
-                    * cutOff
                     * StrictMath.exp(StrictMath.hypot(spread / Math.sqrt(growth), StrictMath.log1p(unseen / growth)));
         }
     }
@@ -65,19 +63,9 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
                 estimate, new Margin(below.spread, ofBaseline), new Margin(above.spread, ofCandidate), runs);
     }
 
-    /** A copy whose interval also covers the ratio that is this factor away, which runs without a limit would give. */
-    CostRatio extrapolated(double factor) {
-        return new CostRatio(
-                estimate,
-                new Margin(below.spread, below.unseen, below.offset, factor < 1 ? 1 / factor : 1),
-                new Margin(above.spread, above.unseen, above.offset, factor > 1 ? factor : 1),
-                runs);
-    }
-
     /** This estimate and lower bound, with the other's upper bound if that is higher. */
     public CostRatio reaching(CostRatio other) {
-        Margin wider =
-                new Margin(other.above.spread, other.above.unseen, other.estimate / estimate, other.above.cutOff);
+        Margin wider = new Margin(other.above.spread, other.above.unseen, other.estimate / estimate);
         return other.high() <= high() ? this : new CostRatio(estimate, below, wider, other.runs);
     }
 
@@ -105,18 +93,17 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
 
     /**
      * About how many runs of each side would give an answer: twice those that suffice if the estimate stays, since it will
-     * move. Empty if undecided instances leave the ratio unbounded, or those that were cut off could reverse the answer.
+     * move. Empty if undecided instances leave the ratio unbounded.
      */
     public OptionalLong runsNeeded(double tolerance) {
         Margin margin = marginTowards(tolerance);
         double gap = gapTo(tolerance);
-        if (Double.isInfinite(margin.unseen) || Double.isNaN(gap) || dependsOnLimit(tolerance)) {
+        if (Double.isInfinite(margin.unseen) || Double.isNaN(gap)) {
             return OptionalLong.empty();
         }
         double growth = 1;
         // an estimate at the very tolerance would ask for runs without end
-        while (Double.isFinite(margin.spread)
-                && margin.factor(growth) > Math.max(1.01 * margin.offset * margin.cutOff, gap)) {
+        while (Double.isFinite(margin.spread) && margin.factor(growth) > Math.max(1.01 * margin.offset, gap)) {
             growth *= 1.1;
         }
         return OptionalLong.of(new BigDecimal(Math.max(20, 2 * growth * runs), new MathContext(2)).longValue());
@@ -132,17 +119,8 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
         return Math.max(gap, 1 / gap);
     }
 
-    /** Whether the measured ratio and the extrapolated one lie on different sides of the tolerance. */
-    private boolean dependsOnLimit(double tolerance) {
-        Margin margin = marginTowards(tolerance);
-        return margin.offset < gapTo(tolerance) && margin.offset * margin.cutOff >= gapTo(tolerance);
-    }
-
     /** What it would take to tell. */
     public String remedy(double tolerance) {
-        if (dependsOnLimit(tolerance)) {
-            return "the slow runs are cut off, so raise limit";
-        }
         OptionalLong needed = runsNeeded(tolerance);
         return needed.isPresent()
                 ? "about " + needed.getAsLong() + " runs of each are needed"

@@ -13,17 +13,8 @@ public final class PooledLatencies {
     /** A quantile with fewer instances beyond it is marked. */
     public static final int FEW = 10;
 
-    /**
-     * The latencies of one run.
-     *
-     * @param cutOff how many further instances a closed loop had no time for
-     */
-    public record RunLatencies(long seed, LatencyHistogram latencies, double cutOff) {
-        /** Of a run whose speed does not decide how many latencies it has. */
-        public RunLatencies(long seed, LatencyHistogram latencies) {
-            this(seed, latencies, 0);
-        }
-    }
+    /** The latencies of one run. */
+    public record RunLatencies(long seed, LatencyHistogram latencies) {}
 
     private final List<RunLatencies> runs;
     private final LatencyHistogram all;
@@ -163,18 +154,11 @@ public final class PooledLatencies {
 
     /**
      * A statistic of these runs divided by that of others. Runs with the same seed are pairs. The intervals of two
-     * quantiles are combined by the method of variance estimates recovery (MOVER). The interval also covers the ratio that
-     * {@linkplain CutOffExtrapolation runs without a limit} would give.
+     * quantiles are combined by the method of variance estimates recovery (MOVER).
      *
      * @param risk that a bound is wrong
      */
     public CostRatio over(PooledLatencies baseline, LatencyStatistic statistic, double risk) {
-        return measuredOver(baseline, statistic, risk)
-                .extrapolated(CutOffExtrapolation.factor(runs, all, statistic)
-                        / CutOffExtrapolation.factor(baseline.runs, baseline.all, statistic));
-    }
-
-    private CostRatio measuredOver(PooledLatencies baseline, LatencyStatistic statistic, double risk) {
         if (statistic.isMean()) {
             return perInstance(LatencyHistogram::sum)
                     .over(baseline.perInstance(LatencyHistogram::sum), risk)

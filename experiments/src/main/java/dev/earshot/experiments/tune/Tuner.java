@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Run;
@@ -56,17 +57,18 @@ public final class Tuner {
      *
      * @param summary all runs
      * @param points the runs at each point
-     * @param winner the leader; empty if a claim was false, a point ended within its warm-up, or no point finished enough runs
+     * @param winner the leader; empty if a claim was false, a point has a shortfall, or no point finished enough runs
      * @param ratios of each point that decides to the best
-     * @param confirmed whether the winner is as good as every point, no gap is left that could hide a better one, and the
-     *     limit has left no value {@linkplain CutOffValues#unsettled unsettled}
+     * @param confirmed whether the winner is as good as every point, and no gap is left that could hide a better one
+     * @param shortfalls of the points whose runs do not show what the study asks
      */
     public record Result(
             Summary summary,
             NavigableMap<Double, SettingSummary> points,
             Optional<Double> winner,
             Map<Double, CostRatio> ratios,
-            boolean confirmed) {
+            boolean confirmed,
+            Map<Double, Shortfall> shortfalls) {
         /** The number of runs. */
         public int runs() {
             return summary.runs();
@@ -105,8 +107,9 @@ public final class Tuner {
         next.forEach(point -> wanted.put(point, PILOT));
         while (true) {
             Summary summary = run(race, wanted, seed);
-            if (summary.broken().isPresent() || summary.settings().stream().anyMatch(SettingSummary::isUnmeasured)) {
-                return new Result(summary, race.points, Optional.empty(), Map.of(), false);
+            Map<Double, Shortfall> shortfalls = race.shortfalls(budget);
+            if (summary.broken().isPresent() || !shortfalls.isEmpty()) {
+                return new Result(summary, race.points, Optional.empty(), Map.of(), false, shortfalls);
             }
             List<Double> rivals = race.rivals(first);
             List<Double> gaps = gaps(race);
@@ -158,14 +161,19 @@ public final class Tuner {
     }
 
     private Result result(Summary summary, TuningRace race, List<Double> rivals, boolean complete) {
+        Map<Double, Shortfall> shortfalls =
+                race.leader().map(race::runs).map(race::shortfalls).orElse(Map.of());
+        if (!shortfalls.isEmpty()) {
+            return new Result(summary, race.points, Optional.empty(), Map.of(), false, shortfalls);
+        }
         Map<Double, CostRatio> ratios = new TreeMap<>();
         race.leader()
                 .ifPresent(leader -> race.points.keySet().stream()
                         .filter(point -> Double.isFinite(race.score(point)))
                         .forEach(point ->
                                 ratios.put(point, ComparisonWithBest.ratio(point, leader, rivals, race::over))));
-        boolean confirmed = complete && isSettled(race, rivals, false) && !race.needsLongerLimit();
-        return new Result(summary, race.points, race.leader(), ratios, confirmed);
+        boolean confirmed = complete && isSettled(race, rivals, false);
+        return new Result(summary, race.points, race.leader(), ratios, confirmed, Map.of());
     }
 
     /** Brings each point to its number of runs. Points keep the order in which they came, and so their settings' indices. */

@@ -2,6 +2,7 @@ package dev.earshot.experiments.tune;
 
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
@@ -59,11 +60,11 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** Whether the limit keeps the leader from being confirmed. */
-    boolean needsLongerLimit() {
-        return leader().map(leader -> new CutOffValues(points, leader, goal, within))
-                .filter(cutOff -> !cutOff.unsettled().isEmpty())
-                .isPresent();
+    /** The points whose runs do not show what the study asks, even if they had this many runs. */
+    Map<Double, Shortfall> shortfalls(int runs) {
+        Map<Double, Shortfall> found = new TreeMap<>();
+        points.forEach((point, setting) -> setting.shortfallOf(runs).ifPresent(it -> found.put(point, it)));
+        return found;
     }
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */

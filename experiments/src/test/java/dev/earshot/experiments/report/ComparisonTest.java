@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +51,8 @@ class ComparisonTest {
         }
         ComparedRuns.Builder compared = new ComparedRuns.Builder();
         for (int i = 0; i < runs.size(); i++) {
-            compared.add(runs.get(i), decided.get(i));
+            compared.add(
+                    runs.get(i), Stream.of(Key.values()).map(Key::byDefault).toList(), decided.get(i));
         }
         return compared.build();
     }

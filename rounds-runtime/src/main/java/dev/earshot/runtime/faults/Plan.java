@@ -2,9 +2,11 @@ package dev.earshot.runtime.faults;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
 /** The incidents of a run, either fixed or drawn at random. */
@@ -21,6 +23,18 @@ public interface Plan {
      */
     List<Incident> draw(int n, long limit, RandomGenerator random);
 
+    /**
+     * The same incidents for a run of any length. A plan that implements only {@link #draw} is drawn once, up to the
+     * first time that is asked for.
+     *
+     * @hidden
+     */
+    @Internal
+    default IncidentSource begin(int n, RandomGenerator random) {
+        AtomicBoolean isDrawn = new AtomicBoolean();
+        return time -> isDrawn.getAndSet(true) ? List.of() : draw(n, time, random);
+    }
+
     /** A plan of fixed incidents. */
     static Plan of(List<Incident> incidents) {
         List<Incident> copy = List.copyOf(incidents);
@@ -29,11 +43,7 @@ public interface Plan {
 
     /** Combines two plans. */
     default Plan and(Plan other) {
-        return (n, limit, random) -> {
-            List<Incident> both = new ArrayList<>(draw(n, limit, random));
-            both.addAll(other.draw(n, limit, random));
-            return Spells.inOrder(both);
-        };
+        return (RecurringPlan) (n, random) -> RecurringPlan.merged(List.of(begin(n, random), other.begin(n, random)));
     }
 
     /** Every process alternates between up and down, for exponentially distributed times with these means. */
@@ -57,7 +67,7 @@ public interface Plan {
      */
     static Plan partitions(Duration every, Duration lasting) {
         Spells spells = new Spells(every, lasting);
-        return (n, limit, random) -> spells.draw(limit, random, (from, until) -> {
+        return (RecurringPlan) (n, random) -> spells.begin(random, (from, until) -> {
             PidSet left = PidSet.empty();
             for (int p = 0; p < n; p++) {
                 left = random.nextBoolean() ? left.with(Pid.of(p)) : left;
@@ -83,13 +93,21 @@ public interface Plan {
      */
     static Plan alternating(Network first, Duration firstLength, Network second, Duration secondLength) {
         long period = Spells.period(firstLength, secondLength);
-        return (n, limit, random) -> {
-            List<Incident> changes = new ArrayList<>();
-            for (long at = firstLength.toNanos(); at <= limit; at += period) {
-                changes.add(new Incident.Change(at, second));
-                changes.add(new Incident.Change(at + secondLength.toNanos(), first));
-            }
-            return changes;
-        };
+        return periodic(
+                firstLength.toNanos(),
+                period,
+                Long.MAX_VALUE,
+                at -> List.of(
+                        new Incident.Change(at, second), new Incident.Change(at + secondLength.toNanos(), first)));
+    }
+
+    /**
+     * A fault that begins at the first time, and then once in each period until the last time; all in nanoseconds.
+     *
+     * @hidden
+     */
+    @Internal
+    static Plan periodic(long first, long period, long last, LongFunction<List<Incident>> faultAt) {
+        return (RecurringPlan) (n, random) -> new PeriodicIncidents(first, period, last, faultAt);
     }
 }

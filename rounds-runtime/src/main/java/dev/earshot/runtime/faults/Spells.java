@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Times at which something begins and ends, over and over: exponentially distributed, with these means. */
 record Spells(Duration every, Duration lasting) {
@@ -31,31 +32,36 @@ record Spells(Duration every, Duration lasting) {
         return every.plus(lasting).toNanos();
     }
 
-    /** What is done in one run that begins its spells before the limit. */
-    List<Incident> draw(long limit, RandomGenerator random, Ends what) {
+    /** The spells of one run. It draws no random number until it is asked for incidents. */
+    IncidentSource begin(RandomGenerator random, Ends what) {
         Delay between = Delay.exponential(Duration.ZERO, every);
         Delay length = Delay.exponential(Duration.ZERO, lasting);
-        List<Incident> all = new ArrayList<>();
-        long at = between.nanos(random);
-        while (at <= limit) {
-            long until = at + Math.max(1, length.nanos(random));
-            all.addAll(what.of(at, until));
-            at = until + Math.max(1, between.nanos(random));
-        }
-        return all;
+        return new IncidentSource() {
+            /** When the next spell begins; negative until that is drawn. */
+            private long next = -1;
+
+            @Override
+            public List<Incident> until(long time) {
+                List<Incident> all = new ArrayList<>();
+                if (next < 0) {
+                    next = between.nanos(random);
+                }
+                while (next <= time) {
+                    long end = next + Math.max(1, length.nanos(random));
+                    all.addAll(what.of(next, end));
+                    next = end + Math.max(1, between.nanos(random));
+                }
+                return all;
+            }
+        };
     }
 
     /** The same at each process on its own. */
-    static Plan perProcess(Duration every, Duration lasting, EndsAt what) {
+    static RecurringPlan perProcess(Duration every, Duration lasting, EndsAt what) {
         Spells spells = new Spells(every, lasting);
-        return (n, limit, random) -> {
-            List<Incident> all = new ArrayList<>();
-            for (int p = 0; p < n; p++) {
-                int process = p;
-                all.addAll(spells.draw(limit, random, (from, until) -> what.of(process, from, until)));
-            }
-            return inOrder(all);
-        };
+        return (n, random) -> RecurringPlan.merged(IntStream.range(0, n)
+                .mapToObj(process -> spells.begin(random, (from, until) -> what.of(process, from, until)))
+                .toList());
     }
 
     /** By time; those of the same time stay in their order. */

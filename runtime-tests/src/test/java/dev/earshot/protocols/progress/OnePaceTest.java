@@ -253,7 +253,7 @@ class OnePaceTest {
                 Long.getLong("seeds.first", 0),
                 1_000);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("heavy")
@@ -261,7 +261,7 @@ class OnePaceTest {
     void no_searched_outage_stalls_a_group_under_load() {
         Found found = Schedules.searchLoaded(setting("LastVoting", 5, "rules: 0.8"), 0, 30);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("medium")
@@ -285,7 +285,7 @@ class OnePaceTest {
         Found found = new WorstScheduleSearch(schedules, it -> fate(protocol, rules, it), () -> false)
                 .run(Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 30), tried -> {});
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     /** Three instances; the time is that until the last has all its results. */

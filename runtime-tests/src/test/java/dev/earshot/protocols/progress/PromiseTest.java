@@ -138,7 +138,7 @@ class PromiseTest {
         WorstScheduleSearch.Found found =
                 search(n, boundMillis, count, "timeout: " + timeout, "rules: " + rules, "limit: 600s");
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
         assertThat(found.tried()).isEqualTo(count);
     }
 
@@ -179,7 +179,7 @@ class PromiseTest {
         WorstScheduleSearch.Found found = new WorstScheduleSearch(schedules, it -> fate(base, it), () -> false)
                 .run(Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 200), tried -> {});
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("heavy")

@@ -207,7 +207,7 @@ class SidelineTest {
     void nor_does_an_outage_near_the_capacity() {
         Found found = Schedules.searchLoaded(Schedules.setting("LastVoting", 5, "rules: " + ON), 0, 30);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(Kind.DECIDED);
     }
 
     /** A single instance would end before anybody is sidelined, so instances keep arriving until after the last outage. */
@@ -219,7 +219,7 @@ class SidelineTest {
                         () -> false)
                 .run(Long.getLong("seeds.first", 0), count, tried -> {});
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(Kind.DECIDED);
         assertThat(sidelining).isGreaterThan(count / 4);
     }
 

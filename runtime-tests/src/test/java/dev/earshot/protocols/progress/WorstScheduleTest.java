@@ -42,7 +42,7 @@ class WorstScheduleTest {
         Found found = search(setting, boundMillis, SEED, count);
 
         assertThat(found.fate().kind())
-                .as("%s, n = %d, under %s", name, n, found.worst().texts(0))
+                .as("%s, n = %d, under %s", name, n, found.worst().texts())
                 .isIn(MAY_BLOCK.contains(name) ? Set.of(Kind.DECIDED, Kind.BLOCKED) : Set.of(Kind.DECIDED));
         assertThat(found.tried()).isEqualTo(count);
     }

@@ -188,7 +188,7 @@ class WorstMembersTest {
     private static void check(Algorithm algorithm, int n, int count) {
         WorstScheduleSearch.Found found = search(algorithm, n, RuleSet.DEFAULT, count);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("medium")
@@ -216,7 +216,7 @@ class WorstMembersTest {
     void but_not_under_the_default_rules() {
         WorstScheduleSearch.Found found = searchWithQuirks(RuleSet.DEFAULT, 200);
 
-        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(ScheduleOutcome.Kind.DECIDED);
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts()).isEqualTo(ScheduleOutcome.Kind.DECIDED);
     }
 
     @Tag("heavy")

@@ -1,0 +1,86 @@
+package dev.earshot.experiments;
+
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.specs.Pid;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The keys that a study must name, because each of two plausible defaults would answer another question. */
+@NullMarked
+public final class RequiredKeys {
+    /** What to do about a comparison of timeouts that names no rules. */
+    public static final String NAME_RULES = "add 'rules: plain' to measure the timeouts alone, or 'rules: "
+            + RuleSet.DEFAULT_NAME + "' for a deployed group";
+
+    /** The methods of {@link Timeouts} that return nothing: they only tell it what has happened. */
+    private static final List<Method> FEEDBACK = Stream.of(Timeouts.class.getMethods())
+            .filter(method -> method.getReturnType() == void.class)
+            .toList();
+
+    private RequiredKeys() {}
+
+    /**
+     * Checks an experiment that can be run.
+     *
+     * @param isNamed whether the study names a key
+     * @throws BadExperimentException if it lacks some, with the line to add for each
+     */
+    public static void check(Experiment experiment, Predicate<Key> isNamed) {
+        List<String> problems = new ArrayList<>();
+        List<String> timeouts = experiment.axes().getOrDefault(Key.TIMEOUT, List.of());
+        if (timeouts.size() > 1 && !isNamed.test(Key.RULES)) {
+            problems.add(
+                    "the study compares timeouts, which the runtime may override, and names no rules; " + NAME_RULES);
+        }
+        // a study that only leaves the timeout at its default is not one of that policy
+        if (!timeouts.equals(List.of(Key.TIMEOUT.byDefault())) && !isNamed.test(Key.WARM_UP)) {
+            firstThatLearns(experiment)
+                    .ifPresent(
+                            timeout -> problems.add(
+                                    "the timeout " + timeout
+                                            + " learns anew in each run, and the study names no warm-up; add one such as"
+                                            + " 'warm-up: 20' to measure what it has learned, or 'warm-up: 0' to measure its cold start"));
+        }
+        if (!problems.isEmpty()) {
+            throw new BadExperimentException(problems);
+        }
+    }
+
+    private static Optional<String> firstThatLearns(Experiment experiment) {
+        Set<String> seen = new HashSet<>();
+        for (Setting setting : experiment.settings()) {
+            String timeout = setting.texts().getOrDefault(Key.TIMEOUT, "");
+            if (seen.add(timeout) && learns(setting.parameters())) {
+                return Optional.of(timeout);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean learns(Parameters parameters) {
+        int n = parameters.n();
+        int roundsPerPhase = parameters.protocol().roundOrder().perPhase();
+        try {
+            return IntStream.range(0, n)
+                    .mapToObj(p -> parameters.timeout().forProcess(ModelContext.alone(0, Pid.of(p), n), roundsPerPhase))
+                    .anyMatch(timeouts -> FEEDBACK.stream().anyMatch(method -> overrides(timeouts, method)));
+        } catch (RefusedException e) {
+            throw new BadExperimentException(List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static boolean overrides(Timeouts timeouts, Method method) {
+        return !List.of(timeouts.getClass().getMethods()).contains(method);
+    }
+}
