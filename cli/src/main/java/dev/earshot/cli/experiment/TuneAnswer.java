@@ -204,7 +204,9 @@ final class TuneAnswer {
         List<Double> good = judged(result, Verdict.AS_GOOD);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
-                + " of every value tried");
+                + (result.ratios().size() == result.points().size()
+                        ? " of every value tried"
+                        : " of every value whose runs finish"));
         lines.add("as good:  " + stretches(result, good));
         List<Double> open = judged(result, Verdict.CANNOT_TELL);
         open.stream()

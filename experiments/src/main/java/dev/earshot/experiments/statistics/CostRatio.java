@@ -63,6 +63,12 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
                 estimate, new Margin(below.spread, ofBaseline), new Margin(above.spread, ofCandidate), runs);
     }
 
+    /** A copy with this lower bound. */
+    public CostRatio from(double low) {
+        double atLeast = Math.max(estimate, low);
+        return new CostRatio(atLeast, new Margin(StrictMath.log(atLeast / low), 0), above, runs);
+    }
+
     /** This estimate and lower bound, with the other's upper bound if that is higher. */
     public CostRatio reaching(CostRatio other) {
         Margin wider = new Margin(other.above.spread, other.above.unseen, other.estimate / estimate);

@@ -78,6 +78,14 @@ public final class PooledLatencies {
         return new Interval(mean.low(), mean.estimate(), Double.isInfinite(factor) ? factor : mean.estimate() * factor);
     }
 
+    /** The {@link MarkovBound} of the statistic; 0 if the runs differ in their numbers of instances. */
+    public double atLeast(LatencyStatistic statistic, double risk) {
+        List<LatencyHistogram> each = runs.stream().map(RunLatencies::latencies).toList();
+        return each.stream().allMatch(run -> run.count() == each.get(0).count())
+                ? MarkovBound.of(each, statistic, risk)
+                : 0;
+    }
+
     /** The interval of the mean that the variation between the runs alone gives. */
     public Interval sampledMean() {
         return perInstance(LatencyHistogram::sum).interval().orElseThrow();

@@ -116,6 +116,11 @@ public final class Tuner {
             int left = budget - summary.runs();
             int reached = level;
             next = rivals.stream().filter(point -> race.runs(point) < reached).toList();
+            // the leader goes first, since its interval may spare the slowest values their costly runs
+            next = race.leader()
+                    .filter(it -> race.runs(it) < first)
+                    .map(List::of)
+                    .orElse(List.copyOf(next));
             next = next.isEmpty() ? gaps : next;
             if (next.isEmpty() && !rivals.isEmpty() && !isSettled(race, rivals, summary.runs() < budget / 10)) {
                 next = rivals;
@@ -123,14 +128,14 @@ public final class Tuner {
             }
             for (double point : next) {
                 int has = race.runs(point);
-                int more = (has == 0 ? PILOT : Math.min(level, Math.max(first, 4 * has))) - has;
+                int more = (has == 0 ? PILOT : has < first ? Math.min(first, 2 * has) : Math.min(level, 4 * has)) - has;
                 if (more <= left) {
                     wanted.put(point, has + more);
                     left -= more;
                 }
             }
             if (left == budget - summary.runs()) {
-                return result(summary, race, rivals, gaps.isEmpty());
+                return result(summary, race, rivals, first, gaps.isEmpty());
             }
         }
     }
@@ -160,7 +165,7 @@ public final class Tuner {
                 && ComparisonWithBest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 
-    private Result result(Summary summary, TuningRace race, List<Double> rivals, boolean complete) {
+    private Result result(Summary summary, TuningRace race, List<Double> rivals, int first, boolean complete) {
         Map<Double, Shortfall> shortfalls =
                 race.leader().map(race::runs).map(race::shortfalls).orElse(Map.of());
         if (!shortfalls.isEmpty()) {
@@ -170,8 +175,11 @@ public final class Tuner {
         race.leader()
                 .ifPresent(leader -> race.points.keySet().stream()
                         .filter(point -> Double.isFinite(race.score(point)))
-                        .forEach(point ->
-                                ratios.put(point, ComparisonWithBest.ratio(point, leader, rivals, race::over))));
+                        .forEach(point -> ratios.put(
+                                point,
+                                rivals.contains(point)
+                                        ? ComparisonWithBest.ratio(point, leader, rivals, race::over)
+                                        : race.overLeader(point, leader, first))));
         boolean confirmed = complete && isSettled(race, rivals, false);
         return new Result(summary, race.points, race.leader(), ratios, confirmed, Map.of());
     }

@@ -90,14 +90,25 @@ final class TuningRace {
                 .orElseThrow();
     }
 
-    /** The points that may be as good as the leader, the fastest first. None is ruled out by fewer runs than given. */
+    /** The ratio of a point to the leader. Intervals are not trusted with fewer runs than given. */
+    CostRatio overLeader(double point, double leader, int fewest) {
+        CostRatio ratio = over(point, leader);
+        if (runs(point) >= fewest) {
+            return ratio;
+        }
+        double atLeast = at(point).sample(goal).orElseThrow().atLeast(goal, risk);
+        double low =
+                atLeast / at(leader).sample(goal).orElseThrow().interval(goal).high();
+        return ratio.from(Double.isFinite(low) ? low : 0);
+    }
+
+    /** The points that may be as good as the leader, the fastest first. */
     List<Double> rivals(int fewest) {
         Optional<Double> leader = leader();
         return points.keySet().stream()
                 .filter(point -> !isHopeless(point))
                 .filter(point -> leader.isEmpty()
-                        || runs(point) < fewest
-                        || over(point, leader.get()).verdict(within) != Verdict.WORSE)
+                        || overLeader(point, leader.get(), fewest).verdict(within) != Verdict.WORSE)
                 .sorted(Comparator.comparingDouble(this::score))
                 .toList();
     }
