@@ -9,7 +9,8 @@ change-at: 1s
 later-delay: exponential(5ms, mean 15ms)
 timeout: [10ms, 30ms, 100ms, 300ms, "backoff(10ms, factor 2, cap 1s)", "adaptive(2ms, 1s)"]
 instances: 100
-limit: 60s
+warm-up: 0
+limit: 10s
 monitor: 1%
 repetitions: 20
 x: timeout

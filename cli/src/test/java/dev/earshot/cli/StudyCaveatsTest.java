@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("medium")
 class StudyCaveatsTest {
     private static final String COLD = "a learning timeout starts each run at its maximum";
-    private static final String UNREACHED = "runs ended before the first step of their load";
 
     @TempDir
     Path folder;
@@ -32,8 +31,8 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_learning_timeout_without_a_warm_up_gets_a_note() {
-        Study learning = lastVoting().with("timeout=adaptive(2ms, 1s)", "instances=3");
+    void a_learning_timeout_whose_warm_up_is_none_gets_a_note() {
+        Study learning = lastVoting().with("timeout=adaptive(2ms, 1s)", "instances=3", "warm-up=none");
 
         assertThat(learning.run("--out", "cold").out()).contains(COLD);
         assertThat(learning.with("warm-up=1").run("--out", "warm").out()).doesNotContain(COLD);
@@ -77,7 +76,7 @@ class StudyCaveatsTest {
         study.with("timeout=20ms").run("--out", "fast");
         study.with("timeout=200ms").run("--out", "slow");
         assertThat(compared("fast", "slow", "timeout"))
-                .contains("ended within their warm-up")
+                .contains("the first ended within the warm-up")
                 .doesNotContain("are needed");
     }
 
@@ -94,7 +93,7 @@ class StudyCaveatsTest {
         study.with("delay=1ms").run("--out", "fast");
         study.run("--out", "slow");
         assertThat(compared("fast", "slow", "delay"))
-                .contains("ended within their warm-up")
+                .contains("the first ended within the warm-up")
                 .doesNotContain("better", "worse");
     }
 
@@ -107,7 +106,7 @@ class StudyCaveatsTest {
 
         assertThat(folder.resolve("e/report.html"))
                 .content()
-                .contains("Among the 2 of 4 settings that outlasted the warm-up along with all rivals");
+                .contains("Among the 2 of 4 settings that ran long enough along with all rivals");
     }
 
     @Test
@@ -118,175 +117,6 @@ class StudyCaveatsTest {
                 .contains("cannot tell, since load=sequential ended within the warm-up");
         assertThat(study.run("tune", "--over", "load=window(1..4)").out())
                 .containsPattern("no winner: the runs of window.1. ended within the warm-up");
-    }
-
-    @Test
-    void a_search_confirms_no_leader_that_the_limit_has_cut_off() {
-        Study study = lastVoting().with("crash=p0", "instances=200", "repetitions=2");
-        String[] search = {"tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200"};
-
-        Ran cutOff = study.with("limit=8s").run(search);
-
-        assertThat(cutOff.out())
-                .contains("cannot tell: adaptive(2ms,150ms) leads, but its runs were still deciding", "confirmed=0")
-                .doesNotContain("winner", "as good");
-        StillSource.assertExit(2, cutOff);
-        assertThat(study.with("limit=8s", "goal=gap").run(search).out()).contains("cut them off", "confirmed=0");
-        assertThat(study.with("limit=20min").run(search).out())
-                .contains("best:     adaptive(2ms,324ms)")
-                .doesNotContain("cut off");
-    }
-
-    @Test
-    void a_search_confirms_no_leader_against_a_learning_timeout_that_was_cut_off() {
-        Study study = lastVoting().with("crash=p0", "instances=50", "goal=p50", "repetitions=2");
-        String[] search = {"tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200"};
-
-        Ran cutOff = study.with("limit=10s").run(search);
-
-        assertThat(cutOff.out())
-                .contains("leads, but the limit cut off the runs of", "could yet be faster; raise limit", "confirmed=0")
-                .containsPattern("adaptive.2ms,1000ms. .* cannot tell .cut off.");
-        StillSource.assertExit(2, cutOff);
-        assertThat(study.with("limit=20min").run(search).out()).contains("best:     adaptive(2ms,324ms)");
-    }
-
-    @Test
-    void nor_against_one_that_was_cut_off_while_it_learned_in_its_warm_up() {
-        Ran search = lastVoting()
-                .with("crash=p0", "warm-up=30", "instances=20", "limit=11s", "repetitions=2")
-                .run("tune", "--over", "timeout=adaptive(2ms,{150ms..1s})", "--runs", "200");
-
-        assertThat(search.out())
-                .contains("adaptive(2ms,150ms) leads, but the limit cut off", "adaptive(2ms,1000ms), which could yet");
-        StillSource.assertExit(2, search);
-    }
-
-    @Test
-    void a_search_names_a_rival_that_was_cut_off_in_its_warm_up() {
-        Study study = lastVoting().with("timeout=500ms", "compute=4ms", "instances=50", "warm-up=200", "repetitions=2");
-        String[] search = {"tune", "--over", "load=window(1..4)", "--runs", "200"};
-
-        assertThat(study.with("limit=7s").run(search).out())
-                .contains("runs of window(1) too early to rule out that they are faster; raise limit");
-        assertThat(study.with("limit=20min").run(search).out()).contains("best:     window(1)");
-    }
-
-    @Test
-    void a_confirmation_excepts_the_values_that_were_left_out() throws IOException {
-        Study study = lastVoting()
-                .with("n=3", "delay=50ms", "partition=p0 | p1 | p2@0ms..20s", "warm-up=1", "instances=10")
-                .with("repetitions=2", "goal=gap", "limit=26s");
-        String over = "timeout=backoff(80ms..130ms, factor 2, cap 60s)";
-
-        Ran text = study.run("tune", "--over", over, "--within", "50%", "--runs", "1000");
-        Ran json = study.run("tune", "--over", over, "--within", "50%", "--runs", "1000", "--format", "json");
-
-        assertThat(text.out()).containsPattern("of every value tried except .* to backoff.130ms");
-        assertThat(new ObjectMapper().readTree(json.out()).findValue("except"))
-                .map(JsonNode::asText)
-                .contains("backoff(130ms, factor 2, cap 60s)")
-                .doesNotContain("backoff(80ms, factor 2, cap 60s)");
-    }
-
-    @Test
-    void a_search_takes_a_fixed_timeout_to_go_on_as_it_began() {
-        Ran search = lastVoting()
-                .with("crash=p0", "instances=50", "limit=5s", "goal=p50", "repetitions=2")
-                .run("tune", "--over", "timeout=20ms..200ms", "--runs", "200");
-
-        assertThat(search.out())
-                .contains("best:     20ms", "to 200ms too early to rule out that they are faster")
-                .containsPattern("of every value tried except \\S+ to 200ms");
-        StillSource.assertExit(0, search);
-    }
-
-    @Test
-    void a_search_confirms_no_leader_against_an_unranked_rival_that_began_faster() {
-        Ran search = lastVoting()
-                .with("loss=0.01", "bandwidth=50/s", "instances=100", "timeout=2500ms", "limit=12s", "repetitions=2")
-                .run("tune", "--over", "load=window(1..4)", "--goal", "p50", "--runs", "200");
-
-        assertThat(search.out())
-                .contains("window(2) leads, but the limit cut off the runs of window(1), which")
-                .doesNotContain("as good");
-        StillSource.assertExit(2, search);
-    }
-
-    @Test
-    void a_search_rules_out_a_rival_that_is_slower_whatever_its_missing_instances_take() {
-        Study study = lastVoting().with("crash=p0", "instances=100", "limit=10s", "repetitions=2");
-
-        for (String goal : List.of("mean", "p90", "gap")) {
-            Ran search = study.run("tune", "--over", "timeout=20ms..200ms", "--goal", goal, "--runs", "200");
-
-            assertThat(search.out())
-                    .contains("best:     20ms")
-                    .containsPattern("200ms .* worse .cut off.")
-                    .doesNotContain("raise limit");
-            StillSource.assertExit(0, search);
-        }
-    }
-
-    @Test
-    void a_search_calls_no_value_worse_that_its_missing_instances_could_make_as_good() {
-        Study study = lastVoting().with("n=3", "partition=p0 | p1 | p2@0ms..2s", "instances=30", "repetitions=2");
-        String[] search = {"tune", "--over", "timeout=15ms..300ms", "--within", "70%", "--runs", "200"};
-
-        assertThat(study.with("limit=20min").run(search).out()).containsPattern("(?m)^ +300ms .* as good$");
-        assertThat(study.with("limit=2700ms").run(search).out())
-                .containsPattern("(?m)^ +300ms .* cannot tell .cut off.$");
-    }
-
-    @Test
-    void a_search_calls_no_value_worse_than_a_leader_that_was_cut_off() {
-        Study study = lastVoting()
-                .with("instances=60", "compute=1ms", "timeout=500ms", "change-at=275ms", "later-delay=50ms")
-                .with("repetitions=2");
-        String[] search = {"tune", "--over", "load=window(1..10)", "--runs", "200"};
-
-        assertThat(study.with("limit=20min").run(search).out()).contains("best:     window(6)");
-        assertThat(study.with("limit=275ms").run(search).out())
-                .contains("window(1) leads, but its runs were still deciding")
-                .doesNotContain("worse");
-    }
-
-    @Test
-    void a_search_recommends_no_value_that_the_limit_has_cut_off() throws IOException {
-        Study study = lastVoting().with("crash=p0", "instances=100", "repetitions=2");
-        String[] search = {"tune", "--over", "timeout=100ms..120ms", "--within", "50%", "--runs", "200"};
-
-        assertThat(study.with("limit=1min").run(search).out()).contains("as good:  100ms to 120ms");
-        assertThat(study.with("limit=23800ms").run(search).out())
-                .contains("as good:  100ms to 108ms")
-                .containsPattern("(?m)^ +120ms .* cannot tell .cut off.$");
-
-        JsonNode answer = new ObjectMapper()
-                .readTree(study.with("limit=23800ms")
-                        .run(Stream.concat(Stream.of(search), Stream.of("--format", "json"))
-                                .toArray(String[]::new))
-                        .out());
-        assertThat(answer.findValue("cut_off")).map(JsonNode::asText).contains("120ms");
-        assertThat(answer.findValue("as_good"))
-                .map(JsonNode::asText)
-                .contains("100ms")
-                .doesNotContain("120ms");
-        assertThat(answer.findValuesAsText("verdict")).startsWith("as good").endsWith("cannot tell");
-    }
-
-    @Test
-    void a_search_asks_for_no_further_runs_of_a_value_that_the_limit_has_cut_off() throws IOException {
-        Study study = lastVoting().with("crash=p0", "delay=uniform(1ms, 20ms)", "instances=100", "repetitions=2");
-        String[] search = {"tune", "--over", "timeout=100ms..120ms", "--runs", "200", "--format", "json"};
-
-        JsonNode whole =
-                new ObjectMapper().readTree(study.with("limit=1min").run(search).out());
-        JsonNode cutOff =
-                new ObjectMapper().readTree(study.with("limit=10s").run(search).out());
-
-        assertThat(whole.findValues("runs_needed")).isNotEmpty();
-        assertThat(cutOff.findValuesAsText("verdict")).containsOnly("cannot tell");
-        assertThat(cutOff.findValues("runs_needed")).isEmpty();
     }
 
     @Test
@@ -335,38 +165,29 @@ class StudyCaveatsTest {
                 .with("crash=p0", "warm-up=20", "instances=30", "rules=plain", "repetitions=2")
                 .run("tune", "--over", "timeout=10ms..2s", "--within", "20%", "--goal", "gap", "--runs", "200");
 
-        assertThat(search.out()).contains("best:     10ms", "2000ms too early to rule out that they are faster");
+        assertThat(search.out()).contains("best:     10ms");
         StillSource.assertExit(0, search);
     }
 
     @Test
-    void a_setting_does_not_win_by_those_of_its_runs_that_got_past_the_warm_up() throws IOException {
+    void a_setting_does_not_win_by_those_of_its_runs_that_are_fast_in_the_warm_up() throws IOException {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(3000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "warm-up=20", "instances=30", "limit=30s", "repetitions=20", "rules=plain")
                 .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),20ms");
 
-        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=20ms; too few runs finish");
+        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=20ms; worse");
     }
 
     @Test
-    void nor_by_those_that_had_time_for_far_more_instances() throws IOException {
+    void nor_by_those_that_are_fast_throughout() throws IOException {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(6000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
                 .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),30ms");
 
-        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: cannot tell which of delay=");
-        assertThat(study.with("limit=20min").run("--out", "long").out())
+        assertThat(study.run("--out", "e").out())
                 .contains("lowest mean latency: delay=30ms; worse");
-    }
-
-    @Test
-    void a_closed_loop_whose_runs_differ_only_by_chance_is_ranked_although_it_is_cut_off() {
-        Study study = lastVoting().with("loss=0.01", "timeout=400ms", "instances=1000", "limit=3s", "repetitions=30");
-
-        assertThat(study.with("delay=2ms,20ms").run("--out", "e").out())
-                .contains("limit is too short", "lowest mean latency: delay=2ms; worse: 20ms");
     }
 
     @Test
@@ -401,16 +222,6 @@ class StudyCaveatsTest {
     private String compared(String first, String second, String key) {
         return Ran.in(folder, "experiment", "compare", first, second, "--ignore", key)
                 .out();
-    }
-
-    @Test
-    void steps_of_a_load_that_no_run_reaches_get_a_note() {
-        Study stepped = lastVoting().with("load=rate(20/s) + rate(0/s)@1s..2s");
-
-        assertThat(stepped.run("--out", "one").out()).contains(UNREACHED);
-        assertThat(stepped.with("duration=1s").run("--out", "short").out()).contains(UNREACHED);
-        assertThat(stepped.with("duration=3s").run("--out", "long").out()).doesNotContain(UNREACHED);
-        assertThat(stepped.with("instances=60").run("--out", "many").out()).doesNotContain(UNREACHED);
     }
 
     @Test

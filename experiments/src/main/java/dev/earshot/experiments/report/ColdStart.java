@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A learning timeout starts each run at its maximum. Without a warm-up, short runs measure mostly that start. It is read
- * from the values of the keys, which are all that a stored study has.
+ * A learning timeout starts each run at its maximum. Without a warm-up, short runs measure mostly that start. A new
+ * study {@linkplain dev.earshot.experiments.RequiredKeys must choose}. A stored one did not have to, and has only the
+ * values of its keys to tell by.
  */
 @NullMarked
 public final class ColdStart {

@@ -44,6 +44,10 @@ class KnownTruthTest {
             every run hangs               | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; duration: 1s; limit: 500ms; change-at: 800ms; later-delay: 20ms
             a few runs hang               | 800  | 20  | loss: 0.05; timeout: [20ms, 200ms]; instances: 60; limit: 6s; change-at: uniform(0s, 30s); later-delay: 20ms
             a crash                       | 600  | 30  | loss: 0.01; timeout: [15ms, 25ms, 100ms]; duration: 1s; crash: p0@500ms
+            a change after the limit      | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; instances: 100; limit: 2s; change-at: 2200ms; later-delay: 20ms
+            a late crash                  | 400  | 30  | loss: 0.02; timeout: [15ms, 25ms, 100ms]; instances: 120; limit: 2s; crash: p0@2s
+            a long outage                 | 300  | 20  | loss: 0.02; timeout: ["backoff(20ms, 2, 1s)", "backoff(60ms, 2, 8s)"]; instances: 40; limit: 30s; partition: p0 | p1 | p2@300ms..70s
+            recurring long outages        | 500  | 30  | loss: 0.02; timeout: [25ms, 200ms]; instances: 100; limit: 20s; partition: random(every 3s, lasting 1s)
             """)
     void few_studies_name_a_wrong_winner_and_intervals_cover_as_they_say(
             String name, int population, int runs, String keys) {
