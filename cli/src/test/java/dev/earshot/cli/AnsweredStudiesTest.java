@@ -20,8 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 @Tag("medium")
 class AnsweredStudiesTest {
-    private static final String NO_RULES = "error: the study compares timeouts, which the runtime may override, and names"
-            + " no rules; add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group\n";
+    private static final String NO_RULES =
+            "error: the study compares timeouts, which the runtime may override, and names"
+                    + " no rules; add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group\n";
     private static final String NO_WARM_UP = " learns anew in each run, and the study names no warm-up; add one such as"
             + " 'warm-up: 20' to measure what it has learned, or 'warm-up: 0' to measure its cold start\n";
     private static final Path GOLDEN = Repository.root().resolve("cli/src/test/golden");
@@ -113,7 +114,7 @@ class AnsweredStudiesTest {
             change-at=uniform(0s, 100s)                ; change-at: uniform(0s, 100s)         ; 100s
             change-at=alternating(1s, 1s)              ; change-at: alternating(1s, 1s)       ; 1s
             crash=p2@10ms + p0@1s                      ; crash: p0@1s                         ; 1s
-            crash=p2@10ms..2s                          ; crash: p2@10ms..2s                   ; 2s
+            load=sequential + window(2)@10ms..9s       ; load: window(2)@10ms..9s             ; 9s
             crash=restarts(p2, up 1s, down 1s)         ; crash: restarts(p2, up 1s, down 1s)  ; 1s
             pause=random(every 100s, lasting 1s)       ; pause: random(every 100s, lasting 1s); 100s
             partition=p0 | p1 p2@1s                    ; partition: p0 | p1 p2@1s             ; 1s
@@ -131,10 +132,13 @@ class AnsweredStudiesTest {
     }
 
     @Test
-    void a_duration_reaches_what_ends_with_it_but_not_what_begins_then() {
+    void a_step_may_end_with_the_duration_and_an_outage_later_but_no_fault_may_begin_then() {
         Study study = plain().with("duration=2s");
 
-        assertExit(0, study.with("crash=p2@1s..2s").run("--out", "ends"));
+        assertExit(
+                0,
+                study.with("crash=p2@1s..9s", "load=sequential + window(2)@1s..2s")
+                        .run("--out", "ends"));
         assertExit(2, study.with("crash=p2@2s").run("--out", "begins"));
     }
 
@@ -148,7 +152,8 @@ class AnsweredStudiesTest {
         study.with("timeout=15ms").run("--out", "fast");
 
         assertThat(ran.out()).contains("cannot tell, since timeout=15ms ended too early for 'change-at: 3s'");
-        assertThat(search.out()).containsPattern("no winner: the runs of 15ms to .* ended too early for 'change-at: 3s'");
+        assertThat(search.out())
+                .containsPattern("no winner: the runs of 15ms to .* ended too early for 'change-at: 3s'");
         assertThat(compare("slow", "fast").out()).contains("the second ended too early for 'change-at: 3s'");
         List.of(ran, search, compare("slow", "fast"), compare("fast", "slow")).forEach(it -> assertExit(2, it));
     }
@@ -159,8 +164,9 @@ class AnsweredStudiesTest {
         simulate("--crash p0@1s --runs 2 --shard 0/1 --out s");
 
         assertThat(ran.out())
-                .contains("  undecided: the run ended by 20.000 ms, too early for 'crash: p0@1s'; a run must last longer"
-                        + " than 1s, so name an earlier time, or give an experiment such a duration\n");
+                .contains(
+                        "  undecided: the run ended by 20.000 ms, too early for 'crash: p0@1s'; a run must last longer"
+                                + " than 1s, so name an earlier time, or give an experiment such a duration\n");
         assertExit(2, ran);
         assertExit(2, Ran.in(folder, "merge", "s"));
         assertExit(0, simulate("--crash p0@10ms"));

@@ -191,8 +191,8 @@ class ExperimentTest {
 
     @Test
     void a_comparison_is_undecided_where_a_setting_of_the_first_was_not_run_again() {
-        Ran.in(folder, quick("--set", "timeout=20ms,40ms", "--out", "a"));
-        Ran.in(folder, quick("--set", "timeout=20ms", "--out", "b"));
+        Ran.in(folder, quick("--set", "timeout=20ms,40ms", "--set", "rules=plain", "--out", "a"));
+        Ran.in(folder, quick("--set", "timeout=20ms", "--set", "rules=plain", "--out", "b"));
 
         Ran less = Ran.in(folder, "experiment", "compare", "a", "b");
         Ran more = Ran.in(folder, "experiment", "compare", "b", "a");

@@ -49,7 +49,7 @@ class InstanceEndTest {
     @Test
     void a_majority_goes_on_without_a_follower_that_is_cut_off_for_good() throws IOException {
         JsonNode cells = lastVoting()
-                .with("partition=p0 p1 p2 p3 | p4@0s..1h", "instances=10", "limit=1s", "end=majority,all")
+                .with("partition=p0 p1 p2 p3 | p4", "instances=10", "limit=1s", "end=majority,all")
                 .cells();
 
         assertThat(cells.at("/0/decided").asInt()).isEqualTo(10);

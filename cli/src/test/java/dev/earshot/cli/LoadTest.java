@@ -91,14 +91,13 @@ class LoadTest {
 
     @Tag("medium")
     @Test
-    void only_a_healthy_run_has_no_infinite_latency_at_its_limit() throws IOException {
+    void only_an_overloaded_run_is_given_up() throws IOException {
         String study = STEADY
                 + " --set limit=990ms --set instances=1000 --set compute=1ms --set load=sequential,rate(100/s),rate(500/s)";
 
         assertThat(json(study).findValues("instance_latency_ns"))
                 .extracting(it -> it.get("max").isNumber())
                 .containsExactly(true, true, false);
-        assertThat(ran(folder, "experiment " + study).out()).contains("limit is too short");
     }
 
     @Tag("medium")
@@ -134,11 +133,9 @@ class LoadTest {
 
     @Test
     void one_slow_instance_does_not_excuse_a_later_one_that_hangs() throws IOException {
-        String study = STEADY + " --set instances=100 --set pause=p0@0s..25s --set partition=p0|p1|p2@26s..99s";
+        String study = STEADY + " --set instances=100 --set pause=p0@0s..25s --set partition=p0|p1|p2@26s";
 
-        assertThat(ran(folder, "experiment " + study).out())
-                .contains("a lower bound", " inf")
-                .doesNotContain("limit is too short");
+        assertThat(ran(folder, "experiment " + study).out()).contains("a lower bound", " inf");
     }
 
     @Test

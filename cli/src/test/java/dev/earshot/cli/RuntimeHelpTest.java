@@ -107,7 +107,7 @@ class RuntimeHelpTest {
                 .contains("  fell back", "  4 of 4", "  0 of 4", "  fallback: 4 instances fell back to timed rounds\n")
                 .contains(" refuted=0 fell_back=4");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
-                .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)(,[^,]*){4}$", "$1"))
+                .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)(,[^,]*){5}$", "$1"))
                 .containsExactly("fell_back,overridden", "1,1", "1,1", "1,1", "1,1", "0,0", "0,0", "0,0", "0,0");
         assertThat(folder.resolve("e/report.html"))
                 .content()
@@ -324,7 +324,7 @@ class RuntimeHelpTest {
     @Tag("medium")
     @Test
     void a_users_policy_is_asked_only_about_timers_that_ran_out_and_is_still_helped() throws IOException {
-        Study study = shortBackoff().with("timeout=class:" + Watchful.class.getName());
+        Study study = shortBackoff().with("timeout=class:" + Watchful.class.getName(), "warm-up=0");
 
         assertThat(Study.mean(study.cells().get(0))).isLessThan(400);
         assertThat(study.with("rules=0.7").run("--out", "released").both()).contains("no such timer has run out");

@@ -2,14 +2,10 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,8 +182,7 @@ class StudyCaveatsTest {
                 .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
                 .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),30ms");
 
-        assertThat(study.run("--out", "e").out())
-                .contains("lowest mean latency: delay=30ms; worse");
+        assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=30ms; worse");
     }
 
     @Test

@@ -103,6 +103,7 @@ class SynchroniserTest {
                 n: 2
                 delay: log-normal(median 20ms, sigma 0.1)
                 timeout: phi(threshold 1, window 100, deviation 1us, most 1s)
+                warm-up: 0
                 instances: 1000
                 repetitions: 1
                 """);

@@ -23,7 +23,7 @@ class TailTest {
             " --set protocol=LastVoting --set delay=uniform(1ms,9ms) --set loss=0.03 --set limit=1000s --set instances=50 --set repetitions=20";
     /** An instance takes 20 ms. */
     private static final String STEADY =
-            " --set protocol=LastVoting --set timeout=5s --set instances=10 --set repetitions=2";
+            " --set protocol=LastVoting --set timeout=5s --set instances=10 --set repetitions=2 --set rules=default";
 
     private static final Path RELEASES = Repository.root().resolve("cli/src/test/resources/releases");
 
@@ -47,7 +47,8 @@ class TailTest {
     @Tag("medium")
     @Test
     void a_long_timeout_shows_in_the_tail_and_the_ranking_and_the_rows_agree() throws IOException {
-        JsonNode slow = cell(LOSSY + " --set timeout=5s,20ms --set seed=1 --set rows=instances --out o");
+        JsonNode slow =
+                cell(LOSSY + " --set rules=default --set timeout=5s,20ms --set seed=1 --set rows=instances --out o");
 
         double[] rows = Files.readAllLines(folder.resolve("o/instances.csv")).stream()
                 .filter(row -> row.startsWith("0,"))
@@ -74,8 +75,8 @@ class TailTest {
     @Test
     @Tag("medium")
     void a_longer_tail_with_the_same_median_is_a_regression() throws IOException {
-        cell(LOSSY + " --set timeout=20ms --out a");
-        cell(LOSSY + " --set timeout=5s --out b");
+        cell(LOSSY + " --set rules=default --set timeout=20ms --out a");
+        cell(LOSSY + " --set rules=default --set timeout=5s --out b");
 
         Ran worse = ran(folder, "experiment compare a b --ignore timeout");
 
@@ -91,10 +92,10 @@ class TailTest {
     @Tag("medium")
     void shared_random_numbers_show_a_difference_that_independent_ones_miss() throws IOException {
         for (String numbers : List.of("shared", "independent")) {
-            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1s --set repetitions=50 --out a"
-                    + numbers);
-            cell(LOSSY + " --set random-numbers=" + numbers + " --set timeout=1100ms --set repetitions=50 --out b"
-                    + numbers);
+            cell(LOSSY + " --set rules=default --set random-numbers=" + numbers
+                    + " --set timeout=1s --set repetitions=50 --out a" + numbers);
+            cell(LOSSY + " --set rules=default --set random-numbers=" + numbers
+                    + " --set timeout=1100ms --set repetitions=50 --out b" + numbers);
         }
 
         assertThat(ran(folder, "experiment compare ashared bshared --ignore timeout")
@@ -108,7 +109,7 @@ class TailTest {
 
     @Test
     void an_instance_that_hangs_stays_in_the_tail_with_those_behind_it() throws IOException {
-        JsonNode cell = cell(STEADY + " --set partition=p0|p1|p2@121ms..9s --set limit=1s");
+        JsonNode cell = cell(STEADY + " --set partition=p0|p1|p2@121ms --set limit=879ms");
 
         assertThat(cell.at("/instance_latency_ns/undecided").asInt()).isEqualTo(8);
         assertThat(millis(cell, "p50/estimate")).isEqualTo(20);
@@ -140,7 +141,7 @@ class TailTest {
     @Test
     @Tag("medium")
     void the_stopping_rule_sees_the_tail() throws IOException {
-        String study = LOSSY + " --set timeout=5s --set repetitions=30";
+        String study = LOSSY + " --set rules=default --set timeout=5s --set repetitions=30";
         Files.writeString(folder.resolve("median.yaml"), "until: p50 within 5%\n");
         Files.writeString(folder.resolve("mean.yaml"), "until: mean within 5%\n");
 
@@ -202,13 +203,14 @@ class TailTest {
     void runs_without_histograms_say_so_compare_by_throughput_and_gain_them_when_continued() throws IOException {
         String study = LOSSY + " --set instances=20 --set repetitions=30";
         Files.writeString(folder.resolve("e.yaml"), "until: p50 within 10%\n");
-        cell(study + " --set timeout=5s --set catch-up=first --out slow");
+        cell(study + " --set rules=default --set timeout=5s --set catch-up=first --out slow");
 
         assertThat(merged("0.4.0/shards/medians").out())
                 .contains("have no histograms")
                 .doesNotContain("p99");
         assertThat(folder.resolve("o/report.html")).content().contains("have no histograms");
-        assertThat(ran(folder, "experiment compare o slow --ignore timeout").out())
+        assertThat(ran(folder, "experiment compare o slow --ignore timeout --ignore rules --ignore catch-up")
+                        .out())
                 .contains("lower throughput", "the runs of o are from before 0.5.0");
         JsonNode resumed = cell(" e.yaml" + study + " --set timeout=20ms --set rows=instances --out o");
         assertThat(resumed.at("/instance_latency_ns/count").asInt()).isEqualTo(400);

@@ -125,7 +125,7 @@ class ToldResultsTest {
 
     @Test
     void the_results_of_an_undecided_run_count_too() throws IOException {
-        assertThat(Ran.in(folder, "simulate", FIRST, "--n", "4", "--partition", "p0 p1 p2|p3@0s..9s", "--limit", "5s")
+        assertThat(Ran.in(folder, "simulate", FIRST, "--n", "4", "--partition", "p0 p1 p2|p3", "--limit", "5s")
                         .out())
                 .contains("  told: 2 of 3 results came from another process\n  note: p1 and p2 never computed")
                 .contains(" decided=0 undecided=1 ");

@@ -37,7 +37,10 @@ class UnsafeProtocolsTest {
 
     @Test
     void a_search_with_a_winner_warns_of_a_violation_in_another_search() {
-        assertThat(study("FloodMin").run("tune", "--over", "timeout=20ms..50ms").out())
+        assertThat(study("FloodMin")
+                        .with("rules=default")
+                        .run("tune", "--over", "timeout=20ms..50ms")
+                        .out())
                 .contains("  best: ", "  warning: FloodMin violated a claim with (loss=0.4, timeout=");
     }
 

@@ -76,7 +76,15 @@ public final class NamedTimes {
             from = nanos(part);
         }
         Event beginning = begins(value, from, from);
-        return times.length == 1 ? List.of(beginning) : List.of(beginning, ends(value, nanos(times[1])));
+        if (times.length == 1) {
+            return List.of(beginning);
+        }
+        long until = nanos(times[1]);
+        last = Math.max(last, until);
+        // an outage may outlast a run, but the end of a step is a further step
+        return key == Key.LOAD
+                ? List.of(beginning, new Event(value, until, length -> proposing(length) >= until ? 1 : 0))
+                : List.of(beginning);
     }
 
     private static long nanos(String text) {
@@ -90,11 +98,6 @@ public final class NamedTimes {
             double passed = proposing(length) - (double) least;
             return most == 0 ? 1 : passed <= 0 ? 0 : Math.min(1, passed / (double) (most - least));
         });
-    }
-
-    private Event ends(String value, long time) {
-        last = Math.max(last, time);
-        return new Event(value, time, length -> length >= time ? 1 : 0);
     }
 
     private Event recurring(String value, long every, int places) {

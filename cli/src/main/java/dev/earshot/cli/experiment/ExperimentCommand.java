@@ -237,8 +237,9 @@ public final class ExperimentCommand extends Question implements Shardable {
         SettingOptions.noteFilesRead(console, experiment);
         ExperimentShards records = ExperimentShards.making(experiment, shard.count());
         if (records.isReal() && experiment.until().isPresent() && shard.count() > 1) {
-            throw new InputException("until gives each setting to one shard, so in real time a slow machine would look like"
-                    + " a slow setting; leave until out, or run the study without --shard");
+            throw new InputException(
+                    "until gives each setting to one shard, so in real time a slow machine would look like"
+                            + " a slow setting; leave until out, or run the study without --shard");
         }
         // shards name these keys, since a merge takes their absence for the former defaults
         StudyText text = given.with(LegacyDefaults.under(

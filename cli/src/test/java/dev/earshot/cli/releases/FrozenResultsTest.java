@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.specs.lockstep.Protocol;
@@ -62,6 +63,8 @@ class FrozenResultsTest {
                 FrozenRelease.SECOND.file("experiment.yaml"),
                 "--set",
                 "repetitions=" + repetitions,
+                // the upgrade step for a new study of several timeouts
+                "--set=rules=" + (Files.exists(folder.resolve(out)) ? Key.RULES.ifUnnamed() : Key.RULES.byDefault()),
                 "--out",
                 out);
     }

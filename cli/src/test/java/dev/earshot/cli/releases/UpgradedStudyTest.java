@@ -158,7 +158,10 @@ class UpgradedStudyTest {
         CommandResult more = CommandResult.in(study, command("--set=repetitions=4"));
 
         assertThat(more.exit()).as(more.err()).isZero();
-        assertThat(study.resolve("begun/runs.csv")).hasSameTextualContentAs(study.resolve("extended.csv"));
+        assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
+                .as("without the column that is newer")
+                .map(row -> row.replaceFirst(",[^,]*$", ""))
+                .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }
 
     @ParameterizedTest

@@ -167,6 +167,8 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     public List<String> unanswered() {
         Map<Shortfall, List<String>> labels = new LinkedHashMap<>();
         settings.forEach(setting -> setting.shortfall()
+                // a stored study with the warm-up of 0.8.0 ranks nothing either, but keeps its exit code
+                .filter(it -> !(it.equals(Shortfall.WITHIN_WARM_UP) && experiment.warmsUpWithin()))
                 .ifPresent(it ->
                         labels.computeIfAbsent(it, any -> new ArrayList<>()).add(label(setting))));
         List<String> sentences = new ArrayList<>();

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs as lines of comma-separated values (RFC 4180), one a line, without line breaks in values. */
@@ -42,25 +41,27 @@ public final class Rows {
      * @param layout from 1 to {@link #LAYOUT}
      */
     static String header(Experiment experiment, int layout) {
-        return header(used(experiment), layout) + arguments(experiment, GridAxis::name, layout);
+        return header(used(experiment), arguments(experiment, GridAxis::name, layout), layout);
     }
 
     /** The same without swept arguments, for a study that uses these optional keys. */
     static String header(Predicate<Key> used, int layout) {
-        return line(used, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, layout);
+        return header(used, List.of(), layout);
+    }
+
+    private static String header(Predicate<Key> used, List<String> arguments, int layout) {
+        return line(used, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, arguments, layout);
     }
 
     private static Predicate<Key> used(Experiment experiment) {
         return key -> key.isNamed(experiment.axes().get(key));
     }
 
-    /** The columns of swept arguments, which end a line. */
-    private static String arguments(Experiment experiment, Function<GridAxis, String> text, int layout) {
+    /** The columns of swept arguments, which end a line of layout 7. */
+    private static List<String> arguments(Experiment experiment, Function<GridAxis, String> text, int layout) {
         return layout < 7
-                ? ""
-                : experiment.arguments().stream()
-                        .map(argument -> "," + quoted(text.apply(argument)))
-                        .collect(Collectors.joining());
+                ? List.of()
+                : experiment.arguments().stream().map(text).map(Rows::quoted).toList();
     }
 
     static String column(Key key) {
@@ -70,24 +71,33 @@ public final class Rows {
     /** The run as a line under the experiment's header, without its end. */
     static String row(Run run, Experiment experiment, int layout) {
         Setting setting = experiment.settings().get(run.setting());
-        return withoutArguments(run, experiment, layout)
-                + arguments(experiment, argument -> argument.valueIn(setting), layout);
+        return row(run, experiment, arguments(experiment, argument -> argument.valueIn(setting), layout), layout);
     }
 
     /** The same without swept arguments. */
     static String withoutArguments(Run run, Experiment experiment, int layout) {
+        return row(run, experiment, List.of(), layout);
+    }
+
+    private static String row(Run run, Experiment experiment, List<String> arguments, int layout) {
         Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
         return line(
                 used(experiment),
                 run.setting() + "," + run.repetition() + "," + run.seed(),
                 key -> quoted(texts.get(key)),
                 run.measured().texts(),
+                arguments,
                 layout);
     }
 
     /** No column of a release ever moves, so keys and measurements alternate. */
     private static String line(
-            Predicate<Key> used, String start, Function<Key, String> text, List<String> measured, int layout) {
+            Predicate<Key> used,
+            String start,
+            Function<Key, String> text,
+            List<String> measured,
+            List<String> arguments,
+            int layout) {
         List<String> fields = new ArrayList<>(List.of(start));
         Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
         fields.addAll(measured.subList(0, ORIGINAL));
@@ -116,6 +126,7 @@ public final class Rows {
         if (layout >= 7) {
             fields.addAll(measured.subList(Measurements.SIDELINED_AT + 1, Measurements.GAP_AT + 1));
         }
+        fields.addAll(arguments);
         if (layout >= 8) {
             fields.addAll(measured.subList(Measurements.GAP_AT + 1, measured.size()));
         }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class StoredRuns {
-    private static final Pattern ARGUMENT_COLUMNS = Pattern.compile("(,[a-z-]+\\.[\\w-]+)++$");
+    private static final Pattern ARGUMENT_COLUMNS = Pattern.compile("(,[a-z-]+\\.[\\w-]+)++(?=,|$)");
 
     /** The folder has runs that the experiment would lose. The message says which, and fits after the folder's name. */
     static final class ForeignRunsException extends RuntimeException {

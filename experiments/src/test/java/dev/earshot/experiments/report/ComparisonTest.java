@@ -42,6 +42,7 @@ class ComparisonTest {
         for (int i = 0; i < count; i++) {
             Measurements measured = new Measurements()
                     .set(Metric.PROPOSED, 1)
+                    .set(Metric.LENGTH, 1)
                     .set(Metric.DECIDED, latency.applyAsDouble(i) == NEVER ? 0 : 1)
                     .set(Metric.LATENCY, latency.applyAsDouble(i))
                     .set(Metric.LATENCY_P99, within.applyAsDouble(i))

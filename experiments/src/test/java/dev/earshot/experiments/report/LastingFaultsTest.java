@@ -63,7 +63,7 @@ class LastingFaultsTest {
 
     @Test
     void equal_runs_do_not_clear_a_policy_that_would_meet_a_crash_otherwise() throws InterruptedException {
-        String crashes = "crash: random(every 1000s, lasting 10s)";
+        String crashes = "crash: random(every 45s, lasting 10s)";
         Path fixed = study(crashes, "20ms", 20);
 
         assertThat(compare(fixed, study(crashes, "backoff(20ms, 10, 2s)", 20)).undecided(TOLERANCE))

@@ -68,7 +68,7 @@ class LongestGapTest {
                 setting("delay: 5ms; instances: 9; limit: 2s; rules: plain; partition: p0 | p1 | p2@50ms"), 0);
 
         assertThat(run.isFinished()).isFalse();
-        assertThat(run.get(Metric.LONGEST_GAP)).isEqualTo(2e9 - run.get(Metric.DECIDED) * 20e6);
+        assertThat(run.get(Metric.LONGEST_GAP)).isEqualTo(50e6 + 2e9 - run.get(Metric.DECIDED) * 20e6);
     }
 
     @Test

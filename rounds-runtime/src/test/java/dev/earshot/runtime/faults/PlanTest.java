@@ -7,6 +7,7 @@ import dev.earshot.specs.PidSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PlanTest {
@@ -33,6 +34,21 @@ class PlanTest {
             }
         }
         assertThat(incidents).isSortedAccordingTo((a, b) -> Long.compare(a.at(), b.at()));
+    }
+
+    @Test
+    void recurring_faults_go_on_where_they_were_drawn_to_and_fixed_ones_come_once() {
+        Plan plan = Plan.crashes(MEAN, MEAN)
+                .and(Plan.alternating(Network.FAULTLESS, MEAN, Network.FAULTLESS, MEAN))
+                .and(Plan.of(List.of(new Incident.Join(5 * SECOND))));
+        IncidentSource source = plan.begin(1, new SplittableRandom(4));
+
+        List<Incident> inStretches = LongStream.rangeClosed(1, 10)
+                .mapToObj(seconds -> source.until(seconds * SECOND))
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(inStretches).hasSizeGreaterThan(150).containsExactlyInAnyOrderElementsOf(draw(plan, 1, 10));
     }
 
     @Test
