@@ -10,18 +10,20 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class ReadQuorumTest {
     private final ScriptedGroup group = new ScriptedGroup();
 
-    /** A process aborts alone on an amount that is larger than all sampled inputs. */
+    /** A process aborts alone on a large amount. */
     static final class Approval extends DecidingProcess<Integer, Boolean> {
         boolean agrees;
 
@@ -67,12 +69,6 @@ class ReadQuorumTest {
         group.run(3000);
     }
 
-    private List<String> warnings() {
-        return group.notices.stream()
-                .filter(line -> line.contains("reads instance"))
-                .toList();
-    }
-
     private Kind readAtP1(long instance) {
         List<InstanceState> states = new ArrayList<>();
         group.get(1).begin();
@@ -84,8 +80,8 @@ class ReadQuorumTest {
     }
 
     @Test
-    void with_all_a_decision_of_a_silent_minority_is_not_denied() {
-        start(ReadQuorum.ALL);
+    void by_default_a_decision_of_a_silent_minority_is_not_denied() {
+        start(null);
         List<Reply> alone = group.propose(0, 0, 1, 5000);
         group.run(500);
         assertThat(readAtP1(2)).isEqualTo(Kind.UNUSED);
@@ -97,12 +93,11 @@ class ReadQuorumTest {
     }
 
     @Test
-    void a_stated_majority_settles_a_read_without_a_guess_or_a_warning() {
+    void a_stated_majority_settles_a_read_without_the_claim() {
         start(ReadQuorum.MAJORITY, Protocol.of(Approval::new, spec -> {}));
         crashP0();
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -114,32 +109,61 @@ class ReadQuorumTest {
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
     }
 
-    @Test
-    void without_the_setting_the_first_empty_answer_that_rests_on_the_guess_warns() {
-        start(null);
+    /** p0 aborts instance 1 alone and stops. The others use so many numbers that they close that gap, and p0 returns. */
+    private List<Long> instancesLearnedByP2(@Nullable ReadQuorum quorum) {
+        group.sharesInputs = true;
+        group.results = 16_384;
+        group.mostInstances = 1024;
+        start(quorum);
+        group.lost = mail -> true;
+        group.propose(0, 0, 1, 5000);
+        group.run(500);
         crashP0();
+        group.lost = mail -> false;
+        for (int i = 1; i <= 4500; i++) {
+            group.propose(1, 0, 3 * i, 5000);
+            if (i % 250 == 0) {
+                group.run(500);
+                group.sent.clear();
+            }
+        }
+        group.run(30_000);
+        group.start(0);
+        group.run(30_000);
+        return group.get(2).results().stream().map(it -> it.instance()).toList();
+    }
 
-        assertThat(List.of(readAtP1(1), readAtP1(2))).containsOnly(Kind.UNUSED);
-        assertThat(warnings())
-                .containsExactly("p1 reads instance 1 as empty although not all members have answered; it only guesses"
-                        + " that no minority of Approval can decide alone; give its builder readQuorum(ReadQuorum.ALL),"
-                        + " or ReadQuorum.MAJORITY if every decision needs a majority");
+    @Tag("medium")
+    @Test
+    void by_default_catching_up_finds_the_decision_of_a_minority_that_was_silent() {
+        assertThat(instancesLearnedByP2(null)).hasSize(4501).contains(1L);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_majority_that_is_wrongly_stated_misses_that_decision() {
+        assertThat(instancesLearnedByP2(ReadQuorum.MAJORITY)).hasSize(4500).doesNotContain(1L);
     }
 
     @Test
-    void neither_an_answer_of_all_members_nor_a_failure_warns() {
-        start(null);
-        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
+    void with_the_claim_a_majority_settles_a_read() {
+        start(null, Protocol.of(Approval::new, Spec::decidesByMajority));
+        crashP0();
 
+        assertThat(readAtP1(1)).isEqualTo(Kind.UNUSED);
+    }
+
+    @Test
+    void with_the_claim_a_minority_settles_no_read() {
+        start(null, Protocol.of(Approval::new, Spec::decidesByMajority));
         group.crash(0, 2);
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void without_the_setting_all_must_answer_unless_agreement_is_claimed() {
-        start(null, Protocol.of(Approval::new, spec -> {}));
+    void a_stated_quorum_of_all_overrides_the_claim() {
+        start(ReadQuorum.ALL, Protocol.of(Approval::new, Spec::decidesByMajority));
         crashP0();
 
         assertThat(readAtP1(1)).isEqualTo(Kind.UNANSWERED);
