@@ -197,8 +197,8 @@ class AnsweredStudiesTest {
         assertThat(compare("short", "long").err()).contains("and that in short names no rules; add 'rules: plain'");
         assertThat(compare("long", "short").err()).contains("and that in long names no rules");
 
-        study.with("timeout=20ms", "rules=default").run("--out", "short", "--replace");
-        study.with("timeout=40ms", "rules=default").run("--out", "long", "--replace");
+        study.with("timeout=20ms", "rules=default").run("--out", "short");
+        study.with("timeout=40ms", "rules=default").run("--out", "long");
         assertExit(0, compare("short", "long"));
     }
 

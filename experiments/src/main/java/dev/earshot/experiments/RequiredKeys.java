@@ -3,7 +3,6 @@ package dev.earshot.experiments;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.Timeouts;
-import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.Pid;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,8 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RequiredKeys {
     /** What to do about a comparison of timeouts that names no rules. */
-    public static final String NAME_RULES = "add 'rules: plain' to measure the timeouts alone, or 'rules: "
-            + RuleSet.DEFAULT_NAME + "' for a deployed group";
+    public static final String NAME_RULES = "add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group";
 
     /** The methods of {@link Timeouts} that return nothing: they only tell it what has happened. */
     private static final List<Method> FEEDBACK = Stream.of(Timeouts.class.getMethods())

@@ -107,7 +107,7 @@ final class CompareCommand extends Question {
                         .orElse(true)) {
             throw new InputException(
                     "the studies differ in their timeouts, which the runtime may override, and that in " + folder
-                            + " names no rules; " + RequiredKeys.NAME_RULES + ", and run it again with --replace");
+                            + " names no rules; " + RequiredKeys.NAME_RULES + ", and run it again");
         }
     }
 
