@@ -10,7 +10,6 @@ later-delay: exponential(5ms, mean 15ms)
 timeout: [10ms, 30ms, 100ms, 300ms, "backoff(10ms, factor 2, cap 1s)", "adaptive(2ms, 1s)"]
 instances: 100
 warm-up: 0
-limit: 10s
 monitor: 1%
 repetitions: 20
 x: timeout

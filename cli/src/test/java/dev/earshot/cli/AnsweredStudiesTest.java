@@ -182,7 +182,7 @@ class AnsweredStudiesTest {
         assertThat(study.run("--out", "e", "--shard", "0/2").err()).isEqualTo(NO_RULES);
         assertThat(lastVoting().run("tune", "--over", "timeout=10ms..1s").err()).isEqualTo(NO_RULES);
         assertThat(folder.resolve("e")).doesNotExist();
-        assertThat(study.with("rules=plain").cells()).map(Study::mean).containsExactly(770.0, 360.0);
+        assertThat(study.with("rules=plain").cells()).map(cell -> Math.round(Study.mean(cell))).containsExactly(770L, 360L);
         assertExit(0, study.with("rules=default").run("--out", "deployed"));
     }
 

@@ -156,7 +156,7 @@ class FiguresTest {
             String row = timeout.startsWith("adaptive") ? "adaptive" : spaced(timeout);
             double rate = cell.at("/decisions_per_s/estimate").asDouble();
             double decided = cell.at("/decided_fraction/estimate").asDouble();
-            check(table, row, "decided in a minute", number("%.0f", 100 * decided));
+            check(table, row, "decided", number("%.0f", 100 * decided));
             check(table, row, "decisions/s", number(rate < 1 ? "%.2f" : "%.1f", rate));
             check(table, row, "latency", millis(cell, "/instance_latency_ns/mean"));
         }

@@ -32,7 +32,7 @@ class LatencyDataTest {
         Files.writeString(folder.resolve("d.txt"), "h : 4.00 8.00\n");
         Files.writeString(
                 folder.resolve("x.yaml"),
-                "protocol: OneThirdRule\ndelay: measured(d.txt)\ntimeout: [20 ms, 1 s]\nrepetitions: 1\n",
+                "protocol: OneThirdRule\ndelay: measured(d.txt)\ntimeout: [20 ms, 1 s]\nrules: plain\nrepetitions: 1\n",
                 StandardCharsets.UTF_16);
 
         Ran ran = Ran.in(folder, "experiment", "x.yaml", "--set", "loss=0,001");

@@ -127,7 +127,7 @@ class SidelinedStudiesTest {
     @Tag("medium")
     @Test
     void tuning_names_the_values() {
-        Ran tuned = distant().run("tune", "--over", "timeout=100ms..3s");
+        Ran tuned = distant().with("rules=default").run("tune", "--over", "timeout=100ms..3s");
 
         assertThat(lines(tuned)).singleElement().asString().matches(P0 + " of 100ms, .*ms");
     }
