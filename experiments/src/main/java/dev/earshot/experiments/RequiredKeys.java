@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RequiredKeys {
     /** What to do about a comparison of timeouts that names no rules. */
-    public static final String NAME_RULES = "add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group";
+    public static final String NAME_RULES =
+            "add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group";
 
     /** The methods of {@link Timeouts} that return nothing: they only tell it what has happened. */
     private static final List<Method> FEEDBACK = Stream.of(Timeouts.class.getMethods())

@@ -21,7 +21,13 @@ import org.jspecify.annotations.NullMarked;
  * @param namesRules whether the study names its rules, without which its timeouts are compared with no others
  */
 @NullMarked
-record StudyReport(Console console, ClassPathOption classPath, Path folder, double undecided, boolean namesRules) {
+record StudyReport(
+        Console console,
+        ClassPathOption classPath,
+        Path folder,
+        double undecided,
+        boolean namesRules,
+        StudyFiles files) {
     /** The version of this Earshot. */
     static String version() {
         return new Version().getVersion()[0].substring("earshot ".length());
@@ -30,9 +36,10 @@ record StudyReport(Console console, ClassPathOption classPath, Path folder, doub
     /** @param environment the release, the machine and the files that made the runs */
     Answer write(Summary summary, Map<String, String> environment) {
         Path out = console.resolve(folder);
-        ExperimentReport.write(summary, out, environment);
+        ExperimentReport.write(summary, out, environment, files::claimPlot);
         Answer answer = answer(summary, Optional.of(folder), environment);
         ExperimentReport.replace(out.resolve(StoredSummary.FILE), AnswerFormat.JSON.write("experiment", answer));
+        files.record();
         return answer;
     }
 

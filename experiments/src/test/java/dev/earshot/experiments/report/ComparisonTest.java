@@ -3,9 +3,9 @@ package dev.earshot.experiments.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;

@@ -2,6 +2,7 @@ package dev.earshot.protocols.progress;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Models;
+import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.run.SingleInstance;
@@ -12,6 +13,9 @@ import dev.earshot.experiments.stall.Outage;
 import dev.earshot.experiments.stall.Quirk;
 import dev.earshot.experiments.stall.WorstScheduleSearch;
 import dev.earshot.protocols.Catalog;
+import dev.earshot.runtime.sim.Episode;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Runs and searches in settings that are written as the lines of an experiment, such as {@code delay: 5ms}. */
@@ -45,7 +50,22 @@ final class Schedules {
     }
 
     static SingleInstance<?> run(Setting setting, List<?> inputs) {
-        return SingleInstance.run(setting, setting.protocol(), 0, inputs, () -> false);
+        return run(setting, setting.protocol(), inputs);
+    }
+
+    /** These tests bound the time of a decision, so their limit counts from the start of the run. */
+    private static <P extends RoundProcess<?, ?>> SingleInstance<P> run(
+            Setting setting, Protocol<P> protocol, List<?> inputs) {
+        Parameters parameters = setting.parameters();
+        Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(0), new SplittableRandom(0));
+        Episode<P> episode = Episode.start(simulation, protocol, 1, inputs);
+        while (!episode.isOver()
+                && episode.broken().isEmpty()
+                && simulation.advance(setting.limit().toNanos())) {
+            // until something comes of it
+        }
+        episode.finish();
+        return new SingleInstance<>(episode, simulation.messages(), simulation.counts());
     }
 
     static FaultScheduleSpace all(Setting setting, int boundMillis) {
