@@ -1,8 +1,8 @@
 package dev.earshot.cli.report;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ public record StoredSummary(
         List<Cell> cells,
         Map<String, String> environment,
         List<String> lacking,
-        @JsonProperty("names_rules") @Nullable Boolean namesRules) {
+        @Nullable Boolean namesRules) {
     /** Its name in the folder of a study. */
     public static final String FILE = "summary.json";
 
@@ -49,6 +49,7 @@ public record StoredSummary(
     public static Optional<StoredSummary> in(Path folder) {
         try {
             return Optional.ofNullable(new ObjectMapper()
+                            .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                             .readValue(folder.resolve(FILE).toFile(), Document.class))
                     .map(Document::experiment);
