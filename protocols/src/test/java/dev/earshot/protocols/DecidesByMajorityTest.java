@@ -207,6 +207,30 @@ class DecidesByMajorityTest {
         }
     }
 
+    /** Decides in a round that reaches one quorum, after a round that has reached another. */
+    static final class TwoQuorums extends Hasty {
+        @Parameter("the first quorum")
+        final int q1;
+
+        @Parameter("the second quorum")
+        final int q2;
+
+        boolean prepared;
+
+        TwoQuorums(int q1, int q2) {
+            this.q1 = q1;
+            this.q2 = q2;
+        }
+
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (prepared && in.size() >= q2) {
+                decide(x);
+            }
+            prepared = in.size() >= q1;
+        }
+    }
+
     static final class PatientThenHasty extends Sequence<Integer, Integer, Patient, Hasty> {
         PatientThenHasty() {
             super(new Patient(), 1, new Hasty());
@@ -275,6 +299,16 @@ class DecidesByMajorityTest {
         assertThat(verdict(() -> new Acknowledged(2), spec -> spec.constrain("half", p -> 2 * p.quorum >= p.n()))
                         .strength())
                 .isEqualTo("REFUTED n=2");
+    }
+
+    @Tag("medium")
+    @Test
+    void either_of_two_intersecting_quorums_may_be_the_majority() {
+        assertThat(verdict(() -> new TwoQuorums(2, 2), spec -> spec.constrain("meet", p -> p.q1 + p.q2 > p.n())))
+                .isInstanceOf(Verdict.Proved.class);
+        assertThat(verdict(() -> new TwoQuorums(2, 2), spec -> spec.constrain("touch", p -> p.q1 + p.q2 >= p.n()))
+                        .isGood())
+                .isFalse();
     }
 
     @Tag("medium")

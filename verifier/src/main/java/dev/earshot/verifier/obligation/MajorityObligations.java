@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,6 +35,9 @@ import org.jspecify.annotations.NullMarked;
  * <p>In LastVoting, {@code ready} stays false without a majority, so no decision is sent, and {@code decision} stays
  * empty. The search begins with all such fields that the output depends on, and drops each that may change.
  *
+ * <p>Which fields stay may depend on the parameters. With {@code q1 + q2 > n}, one of two quorums is a majority, and
+ * each guards another field. So if one invariant does not suffice, there is one for each case of {@code 2 q1 > n}.
+ *
  * <p>The hypotheses are the constraints and the enforced condition, since the runtime checks these. It cannot check
  * assumptions or conditions on inputs, so neither they nor the invariants, which rest on them, are used.
  *
@@ -42,17 +46,24 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class MajorityObligations {
+    /** The cases double with each parameter. */
+    private static final int MOST_SPLITS = 4;
+
     private final RoundSystem system;
     private final OutputReading output;
     private final CodePlace where;
     private final List<Labelled> constants;
+    /** The case of the parameters that these obligations are about. */
+    private final List<Labelled> cases;
+
     private final Var p = Var.fresh("p", Sort.PID);
     private final Var q = Var.fresh("q", Sort.PID);
 
     /** The state functions of the invariant, with their constants. */
     private final Map<Function, Literal> unchanged = new HashMap<>();
 
-    private MajorityObligations(RoundSystem system, OutputReading output, CodePlace where) {
+    private MajorityObligations(RoundSystem system, OutputReading output, CodePlace where, List<Labelled> cases) {
+        this.cases = cases;
         this.system = system;
         this.output = output;
         this.where = where;
@@ -73,7 +84,30 @@ public final class MajorityObligations {
      */
     public static List<ProofObligation> of(
             RoundSystem system, OutputReading output, CodePlace where, Predicate<ProofObligation> isProved) {
-        return new MajorityObligations(system, output, where).obligations(isProved);
+        return new MajorityObligations(system, output, where, List.of()).splitIfNeeded(isProved);
+    }
+
+    private List<ProofObligation> splitIfNeeded(Predicate<ProofObligation> isProved) {
+        List<ProofObligation> whole = obligations(isProved);
+        if (whole.stream().allMatch(isProved)
+                || cases.size() == Math.min(MOST_SPLITS, system.parameters().size())) {
+            return whole;
+        }
+        Function parameter = system.parameters().get(cases.size());
+        Term isSmall = Terms.le(Terms.mul(2, Terms.apply(parameter)), Terms.n());
+        List<ProofObligation> all = new ArrayList<>(
+                inCase("2 " + parameter.name() + " <= n", isSmall).splitIfNeeded(isProved));
+        if (all.stream().allMatch(isProved)) {
+            all.addAll(
+                    inCase("2 " + parameter.name() + " > n", Terms.not(isSmall)).splitIfNeeded(isProved));
+        }
+        return all;
+    }
+
+    private MajorityObligations inCase(String name, Term condition) {
+        List<Labelled> narrower = new ArrayList<>(cases);
+        narrower.add(new Labelled(name, condition));
+        return new MajorityObligations(system, output, where, narrower);
     }
 
     private Set<Function> influencingOutput() {
@@ -148,12 +182,14 @@ public final class MajorityObligations {
 
     private ProofObligation obligation(Kind kind, String what, int round, List<Labelled> mailboxes, Term goal) {
         List<Labelled> hypotheses = new ArrayList<>(constants);
+        hypotheses.addAll(cases);
         hypotheses.addAll(mailboxes);
-        Sequent sequent = new Sequent(what, hypotheses, new Labelled(MajorityClaim.NAME, goal));
+        String name = what + cases.stream().map(it -> ", if " + it.label()).collect(Collectors.joining());
+        Sequent sequent = new Sequent(name, hypotheses, new Labelled(MajorityClaim.NAME, goal));
         return new ProofObligation(
                 kind,
                 MajorityClaim.NAME,
-                what,
+                name,
                 where,
                 round,
                 List.of(sequent),
