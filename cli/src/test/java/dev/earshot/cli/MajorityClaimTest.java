@@ -27,12 +27,20 @@ class MajorityClaimTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @ValueSource(strings = {"explore", "sample", "simulate"})
+    @ValueSource(strings = {"sample", "simulate"})
     void a_command_that_executes_runs_leaves_it_out_of_scope(String command, @TempDir Path folder) {
         assertThat(Ran.in(folder, command, "OneThirdRule", "--n", "3", "--format", "json")
                         .out())
                 .containsIgnoringWhitespaces(
                         "\"name\": \"" + CLAIM + "\", \"kind\": \"majority\", \"status\": \"out_of_scope\"");
+    }
+
+    @Tag("medium")
+    @Test
+    void explore_says_that_it_has_not_checked_it(@TempDir Path folder) {
+        assertThat(Ran.in(folder, "explore", "OneThirdRule", "--n", "3").out())
+                .contains("note: not checked: \"decides by majority\", which needs verify")
+                .containsOnlyOnce(CLAIM);
     }
 
     @Test

@@ -121,7 +121,7 @@ class ReadQuorumTest {
         crashP0();
         group.lost = mail -> false;
         for (int i = 1; i <= 4500; i++) {
-            group.propose(1, 0, 3 * i, 5000);
+            group.propose(1, 0, 3L * i, 5000);
             if (i % 250 == 0) {
                 group.run(500);
                 group.sent.clear();
