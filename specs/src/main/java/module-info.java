@@ -7,6 +7,7 @@
 @SuppressWarnings({"module", "exports"})
 open module dev.earshot.specs {
     requires com.fasterxml.jackson.core;
+    requires com.github.albfernandez.juniversalchardet;
     requires java.logging;
     requires jdk.unsupported;
     requires static ch.qos.logback.classic;
@@ -32,6 +33,10 @@ open module dev.earshot.specs {
     exports dev.earshot.specs.diagram to
             dev.earshot.cli,
             dev.earshot.verifier;
+    exports dev.earshot.specs.encoding to
+            dev.earshot.cli,
+            dev.earshot.runtime,
+            dev.earshot.verifier;
     exports dev.earshot.specs.loading to
             dev.earshot.cli,
             dev.earshot.experiments,
@@ -39,6 +44,7 @@ open module dev.earshot.specs {
             dev.earshot.verifier;
     exports dev.earshot.specs.output to
             dev.earshot.cli,
+            dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.parameters to
             dev.earshot.cli,
