@@ -24,6 +24,7 @@ import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.WarmUpRule;
@@ -136,8 +137,9 @@ public final class ExperimentCommand extends Question implements Shardable {
             if (shard.isPresent()) {
                 return shard(console, text, shard.get(), relative);
             }
-            StudyReport report =
-                    new StudyReport(console, classPath, relative, undecided, new StudyFiles(console, relative));
+            boolean namesRules = shards.map(ExperimentShards::namesRules).orElse(text.names(Key.RULES));
+            StudyReport report = new StudyReport(
+                    console, classPath, relative, undecided, namesRules, new StudyFiles(console, relative));
             return shards.isPresent() ? merged(console, text, shards.get(), report) : whole(console, text, report);
         } catch (UncheckedIOException e) {
             throw new InputException(
@@ -236,14 +238,19 @@ public final class ExperimentCommand extends Question implements Shardable {
         Experiment experiment = ExperimentLoader.read(console, classPath, given);
         SettingOptions.noteFilesRead(console, experiment);
         ExperimentShards records = ExperimentShards.making(experiment, shard.count());
+        if (records.isReal() && experiment.until().isPresent() && shard.count() > 1) {
+            throw new InputException(
+                    "until gives each setting to one shard, so in real time a slow machine would look like"
+                            + " a slow setting; leave until out, or run the study without --shard");
+        }
         // shards name these keys, since a merge takes their absence for the former defaults
         StudyText text = given.with(LegacyDefaults.under(
                 LegacyDefaults.ALL.stream()
                         .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
                         .toList(),
                 WarmUpRule.BEFORE.under(given.entries())));
-        try (ShardWriter attempt =
-                new ShardWriter(console, records.study(spec, text, console.directory()), shard, out)) {
+        try (ShardWriter attempt = new ShardWriter(
+                console, records.study(spec, text, given.names(Key.RULES), console.directory()), shard, out)) {
             List<Run> runs =
                     swept(console, console.resolve(out), progress -> records.run(attempt, localThreads(), progress));
             return attempt.answer(runs.size(), (int) runs.stream()

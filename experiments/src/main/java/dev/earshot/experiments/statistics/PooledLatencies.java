@@ -13,17 +13,8 @@ public final class PooledLatencies {
     /** A quantile with fewer instances beyond it is marked. */
     public static final int FEW = 10;
 
-    /**
-     * The latencies of one run.
-     *
-     * @param cutOff how many further instances a closed loop had no time for
-     */
-    public record RunLatencies(long seed, LatencyHistogram latencies, double cutOff) {
-        /** Of a run whose speed does not decide how many latencies it has. */
-        public RunLatencies(long seed, LatencyHistogram latencies) {
-            this(seed, latencies, 0);
-        }
-    }
+    /** The latencies of one run. */
+    public record RunLatencies(long seed, LatencyHistogram latencies) {}
 
     private final List<RunLatencies> runs;
     private final LatencyHistogram all;
@@ -85,6 +76,14 @@ public final class PooledLatencies {
         Interval mean = sampledMean();
         double factor = allowing(mean.estimate(), mean.high());
         return new Interval(mean.low(), mean.estimate(), Double.isInfinite(factor) ? factor : mean.estimate() * factor);
+    }
+
+    /** The {@link MarkovBound} of the statistic; 0 if the runs differ in their numbers of instances. */
+    public double atLeast(LatencyStatistic statistic, double risk) {
+        List<LatencyHistogram> each = runs.stream().map(RunLatencies::latencies).toList();
+        return each.stream().allMatch(run -> run.count() == each.get(0).count())
+                ? MarkovBound.of(each, statistic, risk)
+                : 0;
     }
 
     /** The interval of the mean that the variation between the runs alone gives. */
@@ -163,18 +162,11 @@ public final class PooledLatencies {
 
     /**
      * A statistic of these runs divided by that of others. Runs with the same seed are pairs. The intervals of two
-     * quantiles are combined by the method of variance estimates recovery (MOVER). The interval also covers the ratio that
-     * {@linkplain CutOffExtrapolation runs without a limit} would give.
+     * quantiles are combined by the method of variance estimates recovery (MOVER).
      *
      * @param risk that a bound is wrong
      */
     public CostRatio over(PooledLatencies baseline, LatencyStatistic statistic, double risk) {
-        return measuredOver(baseline, statistic, risk)
-                .extrapolated(CutOffExtrapolation.factor(runs, all, statistic)
-                        / CutOffExtrapolation.factor(baseline.runs, baseline.all, statistic));
-    }
-
-    private CostRatio measuredOver(PooledLatencies baseline, LatencyStatistic statistic, double risk) {
         if (statistic.isMean()) {
             return perInstance(LatencyHistogram::sum)
                     .over(baseline.perInstance(LatencyHistogram::sum), risk)

@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Run;
@@ -56,17 +57,18 @@ public final class Tuner {
      *
      * @param summary all runs
      * @param points the runs at each point
-     * @param winner the leader; empty if a claim was false, a point ended within its warm-up, or no point finished enough runs
+     * @param winner the leader; empty if a claim was false, a point has a shortfall, or no point finished enough runs
      * @param ratios of each point that decides to the best
-     * @param confirmed whether the winner is as good as every point, no gap is left that could hide a better one, and the
-     *     limit has left no value {@linkplain CutOffValues#unsettled unsettled}
+     * @param confirmed whether the winner is as good as every point, and no gap is left that could hide a better one
+     * @param shortfalls of the points whose runs do not show what the study asks
      */
     public record Result(
             Summary summary,
             NavigableMap<Double, SettingSummary> points,
             Optional<Double> winner,
             Map<Double, CostRatio> ratios,
-            boolean confirmed) {
+            boolean confirmed,
+            Map<Double, Shortfall> shortfalls) {
         /** The number of runs. */
         public int runs() {
             return summary.runs();
@@ -105,14 +107,20 @@ public final class Tuner {
         next.forEach(point -> wanted.put(point, PILOT));
         while (true) {
             Summary summary = run(race, wanted, seed);
-            if (summary.broken().isPresent() || summary.settings().stream().anyMatch(SettingSummary::isUnmeasured)) {
-                return new Result(summary, race.points, Optional.empty(), Map.of(), false);
+            Map<Double, Shortfall> shortfalls = race.shortfalls(budget);
+            if (summary.broken().isPresent() || !shortfalls.isEmpty()) {
+                return new Result(summary, race.points, Optional.empty(), Map.of(), false, shortfalls);
             }
             List<Double> rivals = race.rivals(first);
             List<Double> gaps = gaps(race);
             int left = budget - summary.runs();
             int reached = level;
             next = rivals.stream().filter(point -> race.runs(point) < reached).toList();
+            // the leader goes first, since its interval may spare the slowest values their costly runs
+            next = race.leader()
+                    .filter(it -> race.runs(it) < first)
+                    .map(List::of)
+                    .orElse(List.copyOf(next));
             next = next.isEmpty() ? gaps : next;
             if (next.isEmpty() && !rivals.isEmpty() && !isSettled(race, rivals, summary.runs() < budget / 10)) {
                 next = rivals;
@@ -120,14 +128,14 @@ public final class Tuner {
             }
             for (double point : next) {
                 int has = race.runs(point);
-                int more = (has == 0 ? PILOT : Math.min(level, Math.max(first, 4 * has))) - has;
+                int more = (has == 0 ? PILOT : has < first ? Math.min(first, 2 * has) : Math.min(level, 4 * has)) - has;
                 if (more <= left) {
                     wanted.put(point, has + more);
                     left -= more;
                 }
             }
             if (left == budget - summary.runs()) {
-                return result(summary, race, rivals, gaps.isEmpty());
+                return result(summary, race, rivals, first, gaps.isEmpty());
             }
         }
     }
@@ -157,15 +165,23 @@ public final class Tuner {
                 && ComparisonWithBest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 
-    private Result result(Summary summary, TuningRace race, List<Double> rivals, boolean complete) {
+    private Result result(Summary summary, TuningRace race, List<Double> rivals, int first, boolean complete) {
+        Map<Double, Shortfall> shortfalls =
+                race.leader().map(race::runs).map(race::shortfalls).orElse(Map.of());
+        if (!shortfalls.isEmpty()) {
+            return new Result(summary, race.points, Optional.empty(), Map.of(), false, shortfalls);
+        }
         Map<Double, CostRatio> ratios = new TreeMap<>();
         race.leader()
                 .ifPresent(leader -> race.points.keySet().stream()
                         .filter(point -> Double.isFinite(race.score(point)))
-                        .forEach(point ->
-                                ratios.put(point, ComparisonWithBest.ratio(point, leader, rivals, race::over))));
-        boolean confirmed = complete && isSettled(race, rivals, false) && !race.needsLongerLimit();
-        return new Result(summary, race.points, race.leader(), ratios, confirmed);
+                        .forEach(point -> ratios.put(
+                                point,
+                                rivals.contains(point)
+                                        ? ComparisonWithBest.ratio(point, leader, rivals, race::over)
+                                        : race.overLeader(point, leader, first))));
+        boolean confirmed = complete && isSettled(race, rivals, false);
+        return new Result(summary, race.points, race.leader(), ratios, confirmed, Map.of());
     }
 
     /** Brings each point to its number of runs. Points keep the order in which they came, and so their settings' indices. */

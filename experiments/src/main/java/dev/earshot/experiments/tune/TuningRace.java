@@ -2,6 +2,7 @@ package dev.earshot.experiments.tune;
 
 import dev.earshot.experiments.report.ComparisonWithBest;
 import dev.earshot.experiments.report.SettingSummary;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
@@ -59,11 +60,11 @@ final class TuningRace {
                 .min(Comparator.<Double>comparingInt(point -> -runs(point)).thenComparingDouble(this::score));
     }
 
-    /** Whether the limit keeps the leader from being confirmed. */
-    boolean needsLongerLimit() {
-        return leader().map(leader -> new CutOffValues(points, leader, goal, within))
-                .filter(cutOff -> !cutOff.unsettled().isEmpty())
-                .isPresent();
+    /** The points whose runs do not show what the study asks, even if they had this many runs. */
+    Map<Double, Shortfall> shortfalls(int runs) {
+        Map<Double, Shortfall> found = new TreeMap<>();
+        points.forEach((point, setting) -> setting.shortfallOf(runs).ifPresent(it -> found.put(point, it)));
+        return found;
     }
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
@@ -89,14 +90,25 @@ final class TuningRace {
                 .orElseThrow();
     }
 
-    /** The points that may be as good as the leader, the fastest first. None is ruled out by fewer runs than given. */
+    /** The ratio of a point to the leader. Intervals are not trusted with fewer runs than given. */
+    CostRatio overLeader(double point, double leader, int fewest) {
+        CostRatio ratio = over(point, leader);
+        if (runs(point) >= fewest) {
+            return ratio;
+        }
+        double atLeast = at(point).sample(goal).orElseThrow().atLeast(goal, risk);
+        double low =
+                atLeast / at(leader).sample(goal).orElseThrow().interval(goal).high();
+        return ratio.from(Double.isFinite(low) ? low : 0);
+    }
+
+    /** The points that may be as good as the leader, the fastest first. */
     List<Double> rivals(int fewest) {
         Optional<Double> leader = leader();
         return points.keySet().stream()
                 .filter(point -> !isHopeless(point))
                 .filter(point -> leader.isEmpty()
-                        || runs(point) < fewest
-                        || over(point, leader.get()).verdict(within) != Verdict.WORSE)
+                        || overLeader(point, leader.get(), fewest).verdict(within) != Verdict.WORSE)
                 .sorted(Comparator.comparingDouble(this::score))
                 .toList();
     }

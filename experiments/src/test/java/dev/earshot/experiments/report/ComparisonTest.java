@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Measurements;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,7 @@ class ComparisonTest {
         for (int i = 0; i < count; i++) {
             Measurements measured = new Measurements()
                     .set(Metric.PROPOSED, 1)
+                    .set(Metric.LENGTH, 1)
                     .set(Metric.DECIDED, latency.applyAsDouble(i) == NEVER ? 0 : 1)
                     .set(Metric.LATENCY, latency.applyAsDouble(i))
                     .set(Metric.LATENCY_P99, within.applyAsDouble(i))
@@ -49,7 +53,10 @@ class ComparisonTest {
         }
         ComparedRuns.Builder compared = new ComparedRuns.Builder();
         for (int i = 0; i < runs.size(); i++) {
-            compared.add(runs.get(i), decided.get(i));
+            // as runs of several instances that kept only their medians
+            compared.instances.add(runs.get(i), 2, StallCauses.of(Key::byDefault));
+            compared.add(
+                    runs.get(i), Stream.of(Key.values()).map(Key::byDefault).toList(), decided.get(i));
         }
         return compared.build();
     }

@@ -65,7 +65,7 @@ class WiderSearchTest {
     }
 
     @Test
-    void a_process_restarts_until_the_limit_or_between_two_times() {
+    void a_process_restarts_again_and_again_or_between_two_times() {
         assertThat(times("crash: restarts(p1, up 800ms, down 200ms)", "limit: 2s"))
                 .containsExactly(800L, 1_000L, 1_800L, 2_000L);
         assertThat(times("crash: restarts(p1, up 1s, down 1s)@5s..7s")).containsExactly(6_000L, 7_000L);
