@@ -40,7 +40,8 @@ public final class PooledRuns {
     private double crashesOfOne;
 
     private double crashes;
-    private long longestLimit;
+    /** How long an instance of a run that hangs can have waited. */
+    private double longestWait;
 
     /** Of no runs. */
     public PooledRuns() {}
@@ -69,7 +70,11 @@ public final class PooledRuns {
             crashesOfOne += stalls.crashRate() * length;
             crashes += stalls.n() * stalls.crashRate() * length;
         }
-        longestLimit = Math.max(longestLimit, limit);
+        // the limit counts from the latest time of a random change, except in runs up to 0.9.0
+        long countedFrom = Double.isNaN(measured.get(Metric.LENGTH))
+                ? 0
+                : stalls.change().map(StallCauses.TimeRange::latest).orElse(0L);
+        longestWait = Math.max(longestWait, (double) countedFrom + limit);
         timedOut += measured.get(Metric.TIMEOUT) > 0 ? 1 : 0;
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
@@ -186,13 +191,13 @@ public final class PooledRuns {
     /**
      * No timeout bounds what a change of the network or a crash costs. A timeout below the new round trip may never decide,
      * and nor may an algorithm that needs the crashed process. So until the runs have met enough such faults to show their
-     * cost, one counts as the limit.
+     * cost, one counts as a hang.
      *
      * @param expected how many of them all the runs are expected to have met
      * @param ofEachKind the same for each kind that may have its own cost, such as the crash of one certain process
      */
     private double ofRareFault(double expected, double ofEachKind) {
-        return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * (double) longestLimit;
+        return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * longestWait;
     }
 
     /** All decisions over all the time, per second. */

@@ -46,7 +46,7 @@ class KnownTruthTest {
             a crash                       | 600  | 30  | loss: 0.01; timeout: [15ms, 25ms, 100ms]; duration: 1s; crash: p0@500ms
             a change after the limit      | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; instances: 100; limit: 2s; change-at: 2200ms; later-delay: 20ms
             a late crash                  | 400  | 30  | loss: 0.02; timeout: [15ms, 25ms, 100ms]; instances: 120; limit: 2s; crash: p0@2s
-            a long outage                 | 300  | 20  | loss: 0.02; timeout: ["backoff(20ms, 2, 1s)", "backoff(60ms, 2, 8s)"]; instances: 40; limit: 30s; partition: p0 | p1 | p2@300ms..70s
+            a long outage                 | 300  | 20  | loss: 0.02; timeout: ["backoff(20ms, 2, 1s)", "backoff(60ms, 2, 8s)"]; instances: 40; limit: 30s; partition: cut(all -> all)@300ms..70s
             recurring long outages        | 500  | 30  | loss: 0.02; timeout: [25ms, 200ms]; instances: 100; limit: 20s; partition: random(every 3s, lasting 1s)
             """)
     void few_studies_name_a_wrong_winner_and_intervals_cover_as_they_say(
@@ -73,7 +73,7 @@ class KnownTruthTest {
                 assertThat((double) count).as(what).isLessThanOrEqualTo(MOST_MISSES * STUDIES);
             }
         });
-        assertThat(counts).containsKey("intervals");
+        assertThat(counts.keySet()).contains("intervals").anyMatch(what -> what.startsWith("right winner"));
     }
 
     private static List<Run> population(Setting setting, int size) {
