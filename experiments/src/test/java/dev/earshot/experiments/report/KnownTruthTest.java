@@ -9,6 +9,7 @@ import dev.earshot.experiments.run.ExperimentRunner;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.QuantileRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,21 +115,25 @@ class KnownTruthTest {
                 cover(
                         goal.name() + at,
                         setting.sample(goal).map(it -> it.interval(goal)),
-                        all.sample(goal).orElseThrow().estimate(goal));
+                        all.sample(goal).orElseThrow().estimate(goal),
+                        goal.isMean() ? 0 : QuantileRecorder.ERROR);
             }
             // the throughput of a run that hangs is a matter of its limit
             if (all.finishes()) {
                 cover(
                         "throughput" + at,
                         setting.throughput(),
-                        all.throughput().orElseThrow().estimate());
+                        all.throughput().orElseThrow().estimate(),
+                        0);
             }
         }
     }
 
-    private void cover(String what, Optional<Interval> interval, double truth) {
+    /** @param rounding the fraction to which the truth is known; that of a quantile comes from a histogram */
+    private void cover(String what, Optional<Interval> interval, double truth, double rounding) {
         count("intervals");
-        if (interval.filter(it -> it.low() <= truth && truth <= it.high()).isEmpty()) {
+        if (interval.filter(it -> it.low() <= truth * (1 + rounding) && truth * (1 - rounding) <= it.high())
+                .isEmpty()) {
             count("missed " + what);
         }
     }

@@ -43,7 +43,8 @@ public interface Plan {
 
     /** Combines two plans. */
     default Plan and(Plan other) {
-        return (RecurringPlan) (n, random) -> RecurringPlan.merged(List.of(begin(n, random), other.begin(n, random)));
+        return new RecurringPlan(
+                (n, random) -> RecurringPlan.merged(List.of(begin(n, random), other.begin(n, random))));
     }
 
     /** Every process alternates between up and down, for exponentially distributed times with these means. */
@@ -67,14 +68,14 @@ public interface Plan {
      */
     static Plan partitions(Duration every, Duration lasting) {
         Spells spells = new Spells(every, lasting);
-        return (RecurringPlan) (n, random) -> spells.begin(random, (from, until) -> {
+        return new RecurringPlan((n, random) -> spells.begin(random, (from, until) -> {
             PidSet left = PidSet.empty();
             for (int p = 0; p < n; p++) {
                 left = random.nextBoolean() ? left.with(Pid.of(p)) : left;
             }
             List<PidSet> parts = List.of(left, PidSet.all(n).minus(left));
             return List.of(new Incident.Partition(from, parts), new Incident.Join(until));
-        });
+        }));
     }
 
     /**
@@ -108,6 +109,6 @@ public interface Plan {
      */
     @Internal
     static Plan periodic(long first, long period, long last, LongFunction<List<Incident>> faultAt) {
-        return (RecurringPlan) (n, random) -> new PeriodicIncidents(first, period, last, faultAt);
+        return new RecurringPlan((n, random) -> new PeriodicIncidents(first, period, last, faultAt));
     }
 }

@@ -2,18 +2,20 @@ package dev.earshot.runtime.faults;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.NullMarked;
 
 /** A plan that goes on for as long as its run. */
 @NullMarked
-@FunctionalInterface
-interface RecurringPlan extends Plan {
+record RecurringPlan(BiFunction<Integer, RandomGenerator, IncidentSource> sources) implements Plan {
     @Override
-    IncidentSource begin(int n, RandomGenerator random);
+    public IncidentSource begin(int n, RandomGenerator random) {
+        return sources.apply(n, random);
+    }
 
     @Override
-    default List<Incident> draw(int n, long limit, RandomGenerator random) {
+    public List<Incident> draw(int n, long limit, RandomGenerator random) {
         return begin(n, random).until(limit);
     }
 

@@ -59,9 +59,9 @@ record Spells(Duration every, Duration lasting) {
     /** The same at each process on its own. */
     static RecurringPlan perProcess(Duration every, Duration lasting, EndsAt what) {
         Spells spells = new Spells(every, lasting);
-        return (n, random) -> RecurringPlan.merged(IntStream.range(0, n)
+        return new RecurringPlan((n, random) -> RecurringPlan.merged(IntStream.range(0, n)
                 .mapToObj(process -> spells.begin(random, (from, until) -> what.of(process, from, until)))
-                .toList());
+                .toList()));
     }
 
     /** By time; those of the same time stay in their order. */
