@@ -116,7 +116,9 @@ class MissingClassTest {
         Javac.compiled(folder, "own.Uses", source);
     }
 
+    /** The source goes too: it declares the library, so the classes would be refused as outdated. */
     private void removeLibrary() throws IOException {
+        Files.delete(folder.resolve("src/own/Uses.java"));
         Files.delete(folder.resolve("classes/own/Library.class"));
     }
 

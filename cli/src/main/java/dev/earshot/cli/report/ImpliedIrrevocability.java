@@ -1,7 +1,7 @@
 package dev.earshot.cli.report;
 
-import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
@@ -25,7 +25,7 @@ public final class ImpliedIrrevocability {
      *
      * @param asked the claims that the search was for; empty for all
      * @param refutes the search, which gets the algorithm with that claim alone
-     * @throws InputException if it finds an output that changes
+     * @throws ProtocolException if it finds an output that changes
      */
     public static <P extends RoundProcess<?, ?>> void require(
             Protocol<P> protocol, Set<String> asked, Predicate<Protocol<P>> refutes) {
@@ -43,9 +43,10 @@ public final class ImpliedIrrevocability {
             spec.forbidTelling();
         });
         if (refutes.test(implied)) {
-            throw new InputException("an output of " + protocol.name() + " can change, so agreement in each state says"
-                    + " nothing about its results, which are first outputs; to see the run, state"
-                    + " spec.step(\"irrevocability\", Consensus.irrevocability())");
+            throw new ProtocolException(
+                    "an output of " + protocol.name() + " can change, so agreement in each state says"
+                            + " nothing about its results, which are first outputs; to see the run, state"
+                            + " spec.step(\"irrevocability\", Consensus.irrevocability())");
         }
     }
 }
