@@ -67,9 +67,7 @@ final class StoredExperiment {
 
     private Protocol<?> algorithm(String name, int n) {
         StoredAlgorithm found = StoredAlgorithm.find(
-                () -> ExperimentLoader.protocol(name, n, classes),
-                isUpgraded,
-                here -> here.identity().equals(hashes.get(name)));
+                () -> ExperimentLoader.protocol(name, n, classes), isUpgraded, here -> hashes.getOrDefault(name, ""));
         if (found.protocol().isEmpty() && absent.putIfAbsent(name, found) == null && found.isChanged()) {
             doubts.add(changed(name));
         }

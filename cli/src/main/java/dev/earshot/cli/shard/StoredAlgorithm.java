@@ -6,7 +6,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -21,13 +21,14 @@ public record StoredAlgorithm(Optional<Protocol<?>> protocol, String obstacle, b
      * Loads the algorithm that is here, and compares it.
      *
      * @param isUpgraded whether another Earshot made the runs, whose catalogue may have had other class files
-     * @param madeThem whether a class of the user is known to be that of the runs
+     * @param storedHash gives the hash that the runs have of an algorithm; empty if they have none
      */
     public static StoredAlgorithm find(
-            Supplier<Protocol<?>> loader, boolean isUpgraded, Predicate<Protocol<?>> madeThem) {
+            Supplier<Protocol<?>> loader, boolean isUpgraded, Function<Protocol<?>, String> storedHash) {
         try {
             Protocol<?> here = loader.get();
-            return madeThem.test(here) || (isUpgraded && ClassOrigin.isOfCatalogue(here.type()))
+            String stored = storedHash.apply(here);
+            return stored.equals(here.identity()) || (isUpgraded && differsOnlyInCatalogue(here, stored))
                     ? new StoredAlgorithm(Optional.of(here), "", false)
                     : new StoredAlgorithm(Optional.empty(), "the classes that are here have another hash", true);
         } catch (InputException | CompilationException | ProtocolException e) {
@@ -35,13 +36,16 @@ public record StoredAlgorithm(Optional<Protocol<?>> protocol, String obstacle, b
         }
     }
 
+    private static boolean differsOnlyInCatalogue(Protocol<?> here, String storedHash) {
+        return ClassOrigin.isOfCatalogue(here.type()) || storedHash.equals(here.identityWith(FormerCatalogue.files()));
+    }
+
     /** The same for the one algorithm of the shards of {@code simulate} or {@code sample}. */
     public static StoredAlgorithm of(ShardSet shards, boolean isUpgraded, Supplier<Protocol<?>> loader) {
         return find(
                 loader,
                 isUpgraded,
-                here -> here.identity()
-                        .equals(shards.study().contents().get(here.type().getName())));
+                here -> shards.study().contents().getOrDefault(here.type().getName(), ""));
     }
 
     /** What the runs leave open, if the algorithm of this name is not here. */

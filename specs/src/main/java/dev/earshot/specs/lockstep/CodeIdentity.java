@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -148,14 +149,28 @@ public final class CodeIdentity {
 
     private static Read computed(Class<?> type, Predicate<Class<?>> belongs) {
         List<Class<?>> classes = reachable(type, belongs);
+        return new Read(hash(classes, Map.of()), List.copyOf(classes));
+    }
+
+    /** The hash that {@link #of} would give if the catalogue's classes with these binary names had these files. */
+    static String with(Class<?> type, Map<String, byte[]> ofCatalogue) {
+        List<Class<?>> classes = KNOWN.get(type).classes();
+        Map<String, byte[]> others = new TreeMap<>(ofCatalogue);
+        // the user's own version of such a class counts as it is
+        classes.stream().filter(it -> !ClassOrigin.isOfCatalogue(it)).forEach(it -> others.remove(it.getName()));
+        return hash(classes, others);
+    }
+
+    private static String hash(List<Class<?>> classes, Map<String, byte[]> others) {
         SortedMap<String, byte[]> files = new TreeMap<>();
-        classes.forEach(each -> files.put(each.getName(), LoadedClassFile.of(each).bytes));
+        classes.forEach(
+                each -> files.put(each.getName(), others.getOrDefault(each.getName(), LoadedClassFile.of(each).bytes)));
         MessageDigest digest = sha256();
         files.forEach((name, bytes) -> {
             digest.update((name + " " + bytes.length + "\n").getBytes(StandardCharsets.UTF_8));
             digest.update(bytes);
         });
-        return new Read(HexFormat.of().formatHex(digest.digest()), List.copyOf(classes));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     static MessageDigest sha256() {

@@ -458,6 +458,16 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * The {@link #identity} that it had when the catalogue's classes of these binary names had these files.
+     *
+     * @hidden
+     */
+    @Internal
+    public String identityWith(Map<String, byte[]> ofCatalogue) {
+        return constants().identity(CodeIdentity.with(type, ofCatalogue));
+    }
+
+    /**
      * Where its class was loaded from: {@code the catalogue}, or a folder or jar. Classes of the catalogue that the user
      * has replaced follow, as in {@code the catalogue, with Ate from target/classes}.
      */
