@@ -27,6 +27,7 @@
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-experiments</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

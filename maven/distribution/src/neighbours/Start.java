@@ -33,6 +33,7 @@ public class Start {
 
     private static void run(String[] neighbours) throws Exception {
         var config = ConfigFactory.parseString("""
+                earshot.member.journal = ${user.dir}/journal
                 akka.remote.artery.canonical.port = 0
                 akka.cluster { seed-nodes = [], sharding.remember-entities = on }
                 akka.actor.serialization-bindings {
@@ -40,7 +41,7 @@ public class Start {
                   "org.example.Start$AsCbor" = jackson-cbor
                 }
                 """);
-        var system = ActorSystem.create(Behaviors.empty(), "application", config.withFallback(ConfigFactory.load()));
+        var system = ActorSystem.create(Behaviors.empty(), "application", config.withFallback(ConfigFactory.load()).resolve());
         Cluster.get(system).manager().tell(Join.create(system.address()));
         var builder = MemberBehavior.of(MyLastVoting<String>::new).values(String.class).sharingProposals();
         var members = Stream.of(0, 1, 2)

@@ -14,6 +14,7 @@ open module dev.earshot.runtime {
     requires akka.cluster;
     requires akka.cluster.typed;
     requires akka.remote;
+    requires com.h2database;
     requires io.prometheus.metrics.exporter.httpserver;
     requires io.prometheus.metrics.model;
     requires jdk.httpserver;
@@ -49,7 +50,10 @@ open module dev.earshot.runtime {
             dev.earshot.cli,
             dev.earshot.log;
     exports dev.earshot.runtime.progress to
+            dev.earshot.cli,
             dev.earshot.experiments;
+    exports dev.earshot.runtime.storage to
+            dev.earshot.log;
     exports dev.earshot.runtime.text to
             dev.earshot.cli,
             dev.earshot.experiments,

@@ -223,6 +223,7 @@ class AkkaProjectTest {
                                 "-Dport1=" + ports.get(1),
                                 "-Dport2=" + ports.get(2),
                                 "-Dhttp" + p + "=0",
+                                "-Dearshot.member.journal=" + folder.resolve("journal"),
                                 "-Dclaim-timeout=4m",
                                 "-Dlogback.configurationFile=src/main/resources/logback.xml",
                                 "-Dakka.remote.artery.advanced.test-mode=on",

@@ -137,15 +137,12 @@ class LimitsTest {
     }
 
     @Test
-    void a_missing_include_is_a_warning_on_stderr() throws IOException {
+    void a_missing_include_is_an_error() throws IOException {
         Files.writeString(
                 folder.resolve("g.conf"),
                 "name = g\nmembers = [{ host = localhost, port = 1 }]\ntls {}\ninclude \"no\"");
 
-        Ran ran = Ran.in(folder, "certificates", "g.conf");
-
-        assertThat(ran.err()).startsWith("warning: ").contains("an include is not found");
-        assertThat(ran.exit()).isZero();
+        refused("certificates g.conf", "an include is not found");
     }
 
     @Tag("medium")

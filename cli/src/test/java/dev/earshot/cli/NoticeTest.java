@@ -58,7 +58,7 @@ class NoticeTest {
     @Test
     void every_named_library_is_bundled_and_has_a_licence() throws IOException {
         for (Library library : named()) {
-            assertThat(library.licence()).as(library.name()).containsPattern("^(Apache|BSD|CC0|EPL|ISC|MIT)\\b");
+            assertThat(library.licence()).as(library.name()).containsPattern("^(Apache|BSD|CC0|EPL|ISC|MIT|MPL)\\b");
             library.jars().forEach(pattern -> assertThat(bundled()).as(pattern).anyMatch(jar -> covers(pattern, jar)));
         }
     }

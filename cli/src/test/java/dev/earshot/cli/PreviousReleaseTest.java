@@ -83,12 +83,13 @@ class PreviousReleaseTest {
                 oldClientIsServedBy(p);
             }
 
-            // the formats are unchanged, so a member can go back
+            // the journal was migrated, so a member goes back without it
             members.get(0).destroyForcibly().onExit().join();
+            Files.move(folder.resolve("journal/p0"), folder.resolve("migrated"));
             loadUntil(decisions -> !told(decisions, 0));
             earshot(OWN_JDK, PreviousJar.require().toString(), "back-p0", "node", "group.conf", "p0");
             loadUntil(decisions -> told(decisions, 0, 1, 2));
-            assertThat(said("back-p0")).contains("has read its journal");
+            assertThat(said("back-p0")).contains("is admitted as a new process");
 
             proposals.forEach(proposal -> check(proposal.join()));
             List<CompletableFuture<Decisions<Object>>> again = new ArrayList<>();
@@ -99,8 +100,8 @@ class PreviousReleaseTest {
         assertThat(decided).hasSameSizeAs(proposals);
         for (int p = 0; p < 3; p++) {
             assertThat(said("new-p" + p))
-                    .contains("has read its journal", "its journal has other class files")
-                    .doesNotContain("does not fit", "meets a new");
+                    .contains("has read its journal", "has migrated its journal")
+                    .doesNotContain("does not fit", "meets a new p1", "meets a new p2");
             assertThat(said("old-p" + p)).doesNotContain("does not fit", "meets a new", "give all members");
         }
         System.out.println(decided.size() + " instances kept their results");

@@ -63,6 +63,14 @@ class ArchitectureTest {
             .resideInAPackage("org.agrona..");
 
     @ArchTest
+    static final ArchRule only_the_journal_sees_h2 = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.runtime.journal")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.h2..");
+
+    @ArchTest
     static final ArchRule only_the_tls_package_sees_bouncy_castle = noClasses()
             .that()
             .resideOutsideOfPackage("dev.earshot.runtime.tls")
@@ -118,6 +126,7 @@ class ArchitectureTest {
                     "com.sun.net.httpserver..",
                     "org.agrona.collections..",
                     "org.bouncycastle..",
+                    "org.h2..",
                     "io.micrometer..",
                     "io.prometheus..",
                     "org.apache.commons.statistics.distribution..");

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class JournalView {
     private static final int LISTED = 10;
+    private static final int LISTED_IN_DATA = 1 << 15;
     private static final int LONGEST_VALUE = 60;
 
     private final Path shown;
@@ -39,12 +40,12 @@ final class JournalView {
     private final StringBuilder text = new StringBuilder();
     private final Map<String, @Nullable Object> data = new LinkedHashMap<>();
 
-    /** @param all whether the text has all instances and whole values, as the data does */
+    /** @param all whether the text has all instances and whole values, and the data all results */
     JournalView(Path shown, Path file, JournalClassFinder classes, boolean all) {
         this.shown = shown;
         this.classes = classes;
         this.all = all;
-        this.report = JournalReport.of(file, classes::codecs);
+        this.report = JournalReport.of(file, classes::codecs, all ? Integer.MAX_VALUE : LISTED_IN_DATA);
         this.admission = admission(report.note());
         String verdict = verdict().name().toLowerCase(Locale.ROOT);
         text.append(printable(shown + ": " + verdict)).append('\n');
@@ -189,17 +190,18 @@ final class JournalView {
     }
 
     private Object group(int group, Recovered held, boolean isDecoded) {
+        JournalReport.Results ended = report.results(group);
         long highest = Math.max(0, held.used().highest());
         line(
                 "group " + group,
                 "instances up to " + highest + ", " + held.live().size() + " live, "
-                        + Words.count(held.results().size(), "result") + " of ended ones");
+                        + Words.count(ended.count(), "result") + " of ended ones");
         List<Object> results = new ArrayList<>();
-        int hidden = all ? 0 : Math.max(0, held.results().size() - LISTED);
+        int hidden = all ? 0 : Math.max(0, ended.highest().size() - LISTED);
         if (isDecoded && hidden > 0) {
-            line("", "… " + Words.count(hidden, "earlier result") + " (--all lists them)");
+            line("", "… " + Words.count(ended.count() - LISTED, "earlier result") + " (--all lists them)");
         }
-        new TreeMap<>(held.results()).forEach((instance, result) -> {
+        ended.highest().forEach((instance, result) -> {
             if (isDecoded && results.size() >= hidden) {
                 line("  " + instance, "result " + cut(StateFields.show(result)));
             }
@@ -217,6 +219,7 @@ final class JournalView {
         Map<String, Object> each = new LinkedHashMap<>();
         each.put("group", group);
         each.put("highest", highest);
+        each.put("retained", ended.count());
         each.put("results", results);
         each.put("live", live);
         return each;

@@ -95,6 +95,10 @@ public final class StatusCommand extends Question {
                 if (!silent.isEmpty()) {
                     remarks.append("p" + p + " does not hear " + String.join(", ", silent) + "\n");
                 }
+                String[] hint = contact.status().get().peers().get(p).hint().split(MemberCondition.QUESTION, 2);
+                if (hint.length > 1) {
+                    remarks.append("p" + p + " " + hint[1] + "\n");
+                }
                 if (contact.status().get().isDiskHung()) {
                     remarks.append("p" + p + " waits for its disk, and sends nothing until that answers\n");
                 }
@@ -205,6 +209,7 @@ public final class StatusCommand extends Question {
                 "cluster",
                 it.peers().stream()
                         .map(peer -> peer.hint()
+                                .split(MemberCondition.QUESTION, 2)[0]
                                 .replace(MemberCondition.CANNOT_LEARN, "")
                                 .replace(MemberCondition.SIDELINED, ""))
                         .toList());

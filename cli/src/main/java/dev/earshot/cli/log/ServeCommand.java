@@ -166,7 +166,7 @@ final class ServeCommand implements Command {
         try {
             text = passwordFile == null
                     ? Console.variable(VARIABLE).orElse(null)
-                    : TextFile.read(console.resolve(passwordFile), PASSWORD_BYTES);
+                    : TextFile.readWestern(console.resolve(passwordFile), PASSWORD_BYTES);
         } catch (IllegalArgumentException e) {
             throw new InputException("--password-file: " + e.getMessage(), e);
         }

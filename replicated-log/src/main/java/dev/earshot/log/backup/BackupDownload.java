@@ -1,7 +1,7 @@
 package dev.earshot.log.backup;
 
-import dev.earshot.log.store.StorageVolume;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

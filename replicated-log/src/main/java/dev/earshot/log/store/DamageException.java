@@ -1,5 +1,6 @@
 package dev.earshot.log.store;
 
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 

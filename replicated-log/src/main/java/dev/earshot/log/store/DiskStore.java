@@ -2,6 +2,7 @@ package dev.earshot.log.store;
 
 import dev.earshot.log.data.LogLimits;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;

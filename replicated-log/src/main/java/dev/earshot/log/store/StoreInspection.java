@@ -2,6 +2,7 @@ package dev.earshot.log.store;
 
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package dev.earshot.log.store;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,6 +1,7 @@
 package dev.earshot.log.store;
 
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package dev.earshot.log.store;
 
 import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

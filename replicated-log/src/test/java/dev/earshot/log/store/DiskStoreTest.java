@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.log.data.LogBatch;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.data.SyncPoint;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;

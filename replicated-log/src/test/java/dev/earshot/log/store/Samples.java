@@ -8,6 +8,7 @@ import dev.earshot.log.data.MembershipConfig;
 import dev.earshot.log.data.RequestChunk;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

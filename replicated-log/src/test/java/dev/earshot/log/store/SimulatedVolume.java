@@ -1,5 +1,6 @@
 package dev.earshot.log.store;
 
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -364,6 +365,11 @@ public final class SimulatedVolume implements StorageVolume {
             if (fails || isFull) {
                 throw fails ? failure() : new IOException("No space left on device");
             }
+        }
+
+        @Override
+        public void truncate(long size) {
+            throw new UnsupportedOperationException("the log cuts no file");
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.log.data.LogBatch;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -296,6 +297,11 @@ class StoreCrashTest {
         @Override
         public void write(long position, ByteBuffer bytes) throws IOException {
             file.write(position, bytes);
+        }
+
+        @Override
+        public void truncate(long size) throws IOException {
+            file.truncate(size);
         }
 
         @Override

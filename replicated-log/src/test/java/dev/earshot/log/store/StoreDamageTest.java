@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

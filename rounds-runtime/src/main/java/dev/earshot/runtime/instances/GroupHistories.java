@@ -2,6 +2,7 @@ package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.wire.BarMessage;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.InstanceBar;
@@ -16,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /**
  * The histories of a member's groups. Group 0 can catch up at any time. The others do so only in a new incarnation, a
@@ -43,7 +43,7 @@ public final class GroupHistories {
 
     private InstanceBar bar = new InstanceBar();
 
-    /** @param retained how many results a group retains */
+    /** @param retained how many results a group has in memory */
     public GroupHistories(
             IntFunction<MemberMachine<?>> machines,
             int retained,
@@ -94,15 +94,30 @@ public final class GroupHistories {
         });
         // the journal counts old gaps as used, but while nothing is evicted each learned instance has its result
         InstanceSet unlearned = InstanceSet.exact();
-        if (kept.results().size() < retained && of(group).barred.runs() > 0) {
-            InstanceSet held = InstanceSet.exact();
-            Stream.concat(kept.results().keySet().stream(), kept.live().keySet().stream())
-                    .sorted()
-                    .forEach(instance -> held.add(instance, instance));
-            unlearned = of(group).barred.without(held);
+        InstanceSet barred = of(group).barred;
+        ResultStore past = machines.apply(group).pastResults();
+        if (!past.isFull() && barred.runs() > 0) {
+            InstanceSet held = heldUpTo(barred.highest(), past);
+            kept.live().keySet().forEach(instance -> held.add(instance, instance));
+            unlearned = barred.without(held);
         }
         of(group).known.addAll(used.without(unlearned));
         learnBarred(group);
+    }
+
+    /** The instances with results, and those that the user has given up. */
+    private InstanceSet heldUpTo(long last, ResultStore past) {
+        InstanceSet held = InstanceSet.exact(1, past.givenUpTo());
+        for (long first = past.next(1).orElse(Long.MAX_VALUE); first <= last; ) {
+            long missing = past.nextMissing(first);
+            held.add(first, missing - 1);
+            if (held.runs() > 2 * InstanceBar.MOST_RUNS + retained) {
+                // results are learned in the order of their numbers, so none is missing below
+                held.coarsen(InstanceBar.MOST_RUNS + retained);
+            }
+            first = past.next(missing).orElse(Long.MAX_VALUE);
+        }
+        return held;
     }
 
     /** The member is to learn the results of the group's barred instances. */

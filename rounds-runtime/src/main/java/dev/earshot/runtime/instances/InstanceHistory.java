@@ -99,7 +99,7 @@ public final class InstanceHistory {
     }
 
     /** The results of the lowest of these instances, at most so many. Its cost does not depend on the other results. */
-    SortedMap<Long, Object> lowestResults(InstanceSet wanted, int most) {
+    public SortedMap<Long, Object> lowestResults(InstanceSet wanted, int most) {
         NavigableMap<Long, Object> lowest = machine.get().liveResults(it -> wanted.contains(it, it));
         ResultStore past = machine.get().pastResults();
         int left = most;
@@ -155,16 +155,40 @@ public final class InstanceHistory {
         for (int run = 0; run < used.runs(); run++) {
             long low = used.first(run);
             long high = used.last(run);
-            // each step passes an instance that is in memory
-            while (low <= high && isHeld(low)) {
-                low++;
+            long lowestLost = nextUnheld(low);
+            while (lowestLost < high && isHeld(high)) {
+                high = lowestOfHeldRun(lowestLost, high) - 1;
             }
-            while (low < high && isHeld(high)) {
-                high--;
-            }
-            lost.add(low, high);
+            lost.add(lowestLost, high);
         }
         return lost;
+    }
+
+    /** The lowest instance from this one on that is not held. */
+    private long nextUnheld(long instance) {
+        long next = instance;
+        while (isHeld(next)) {
+            next = machine.get().pastResults().nextMissing(next + 1);
+        }
+        return next;
+    }
+
+    /** Where the run of archived results begins that ends at a held instance; that instance if it is not archived. */
+    private long lowestOfHeldRun(long unheld, long held) {
+        ResultStore past = machine.get().pastResults();
+        long low = unheld;
+        long high = held;
+        if (past.nextArchived(held).orElse(0) == held) {
+            while (high - low > 1) {
+                long middle = low + (high - low) / 2;
+                if (past.nextMissing(middle) > held) {
+                    high = middle;
+                } else {
+                    low = middle;
+                }
+            }
+        }
+        return high;
     }
 
     private boolean isHeld(long instance) {

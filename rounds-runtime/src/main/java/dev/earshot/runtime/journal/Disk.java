@@ -1,5 +1,7 @@
 package dev.earshot.runtime.journal;
 
+import dev.earshot.runtime.storage.StorageVolume;
+import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -19,6 +21,36 @@ public interface Disk extends AutoCloseable {
 
     /** Replaces the file atomically by one of this size: these sectors and then zeros. Returns when that is durable. */
     void replace(byte[] sectors, int size) throws IOException;
+
+    /**
+     * Whether the operator accepts that the earlier journal of this process is lost. A member asks this only while it
+     * waits for that decision. A {@link FileDisk} needs no answer, since the operator creates a file in its folder.
+     *
+     * @since 0.10.0
+     */
+    default boolean acceptsLoss() {
+        return false;
+    }
+
+    /**
+     * The folder of the file, for use after {@link #read}. Without one, all results stay in the file and in memory.
+     *
+     * @hidden
+     */
+    @Internal
+    default Optional<StorageVolume> folder() {
+        return Optional.empty();
+    }
+
+    /**
+     * Changes the folder, in order with the writes of the file.
+     *
+     * @hidden
+     */
+    @Internal
+    default void perform(StorageVolume.Access change) throws IOException {
+        change.run();
+    }
 
     @Override
     void close();

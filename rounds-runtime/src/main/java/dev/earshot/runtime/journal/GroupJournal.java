@@ -54,12 +54,9 @@ final class GroupJournal {
     private final ByteWriter scratch = new ByteWriter();
     private UsedNumbers used = new UsedNumbers();
 
-    /** How many of the newest results a checkpoint holds: all, unless they are too large. */
-    private int checkpointed;
-
-    GroupJournal(int mostStates, int mostPast) {
+    GroupJournal(int mostStates, ResultStore past) {
         this.mostStates = mostStates;
-        this.past = new ResultStore(mostPast);
+        this.past = past;
     }
 
     void state(long instance, int round, Object[] state) {
@@ -129,23 +126,15 @@ final class GroupJournal {
         } else {
             past.add(entry.number, entry.result, entry.resultRound, entry.resultDate);
         }
-        checkpointed = Math.min(checkpointed + 1, past.size());
     }
 
     private List<ResultStore.Stored> durableResults() {
         past.evict();
-        checkpointed = Math.min(checkpointed, past.size());
-        return past.newest(checkpointed);
-    }
-
-    /** Leaves the older half of its results out of checkpoints, and returns how many those are. */
-    int forgetOlderHalf() {
-        int half = (checkpointed + 1) / 2;
-        checkpointed -= half;
-        return half;
+        return past.recent();
     }
 
     void writeChanges(JournalCodecs codecs, ByteWriter out) {
+        out.writeNumber(past.givenUpTo());
         out.writeNumber(changed.size());
         for (Entry entry : changed) {
             write(entry, entry.unwrittenStates, entry.unwrittenResult, codecs, out);
@@ -156,8 +145,11 @@ final class GroupJournal {
         changed.clear();
     }
 
-    void writeAll(JournalCodecs codecs, ByteWriter out) {
+    /** Returns how many of the bytes are for the results of ended instances. */
+    int writeAll(JournalCodecs codecs, ByteWriter out) {
         used.write(out);
+        out.writeNumber(past.givenUpTo());
+        int ofResults = 0;
         List<ResultStore.Stored> results = durableResults();
         out.writeNumber(results.size() + live.size());
         Deque<Entry> liveByDate = live.values().stream()
@@ -167,12 +159,15 @@ final class GroupJournal {
             while (!liveByDate.isEmpty() && liveByDate.getFirst().resultDate < result.date()) {
                 write(liveByDate.removeFirst(), Integer.MAX_VALUE, true, codecs, out);
             }
+            int before = out.size();
             out.writeNumber(result.number());
             out.writeByte(HAS_RESULT | ENDED);
             out.writeNumber(result.round());
             codecs.writeResult(result.value(), scratch, out);
+            ofResults += out.size() - before;
         }
         liveByDate.forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, codecs, out));
+        return ofResults;
     }
 
     private void write(Entry entry, int lastStates, boolean result, JournalCodecs codecs, ByteWriter out) {
@@ -196,9 +191,12 @@ final class GroupJournal {
     }
 
     /** Reads what {@link #writeAll} wrote, or {@link #writeChanges}. */
-    void read(ByteReader in, boolean all, JournalCodecs.Decoder decoder) {
+    void read(ByteReader in, boolean all, JournalHeader stored, JournalCodecs.Decoder decoder) {
         if (all) {
             used = UsedNumbers.read(in);
+        }
+        if (stored.hasArchive()) {
+            past.giveUpTo(in.readNumber());
         }
         for (int entries = in.readLength(); entries > 0; entries--) {
             Entry entry = entry(in.readNumber());

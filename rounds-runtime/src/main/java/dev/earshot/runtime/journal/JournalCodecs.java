@@ -59,11 +59,6 @@ public final class JournalCodecs {
                 Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values), AliasCodec.isNeeded(protocol));
     }
 
-    /** The format that is written. Format 3 adds only aliases, so an algorithm without mutable state stays at 2. */
-    int format() {
-        return hasAliases ? 3 : 2;
-    }
-
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {
         states.write(state, scratch);
         if (hasAliases) {
@@ -75,6 +70,16 @@ public final class JournalCodecs {
     void writeResult(Object result, ByteWriter scratch, ByteWriter out) {
         results.write(result, scratch);
         out.writeBytes(scratch.take());
+    }
+
+    byte[] bytesOfResult(Object result) {
+        ByteWriter out = new ByteWriter();
+        results.write(result, out);
+        return out.take();
+    }
+
+    Object resultOf(byte[] bytes) {
+        return whole(results::read, bytes);
     }
 
     Decoder decoder(int format) {
@@ -97,7 +102,11 @@ public final class JournalCodecs {
     }
 
     private static <T> T delimited(Function<ByteReader, T> reader, ByteReader in) {
-        ByteReader own = ByteReader.ofOwn(in.readBytes());
+        return whole(reader, in.readBytes());
+    }
+
+    private static <T> T whole(Function<ByteReader, T> reader, byte[] bytes) {
+        ByteReader own = ByteReader.ofOwn(bytes);
         T value = reader.apply(own);
         if (own.remaining() > 0) {
             throw new MalformedException("a value has " + own.remaining() + " bytes more than its type");

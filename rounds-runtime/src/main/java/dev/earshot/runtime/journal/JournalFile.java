@@ -29,7 +29,15 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** The size to which the files of a deployed member grow, unless their checkpoints need more. */
     public static final int FILE_BYTES = 8 << 20;
 
+    /** The results in memory may take a quarter of a file, and may be as many as the file has sectors. */
+    private static final int FILE_BYTES_PER_RESULT_BYTE = 4;
+
     private final Disk disk;
+    private final int fileBytes;
+
+    /** Null if the disk has no folder. */
+    private final ResultArchive archive;
+
     private final SectorLog log;
     private final ProcessContext<P> context;
     private final JournalCodecs codecs;
@@ -43,6 +51,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     private JournalHeader stored;
 
     private boolean noteChanged;
+    private int endedSinceCount;
     /**
      * Whether something was told that may be relied on. At first that is what was read, which may never have been
      * synced.
@@ -55,7 +64,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
      * Reads what is on the disk, and writes nothing. The first sync replaces the file by one of the current format.
      *
      * @param context names the process whose journal it is
-     * @param results of each group, the results of this many ended instances are kept
+     * @param results of each group, the results of this many ended instances are kept, or {@link ResultStore#ALL}
      * @param fileBytes files grow to this size, unless their checkpoints need more
      * @throws RefusedException if the journal is locked, damaged, of a later format, or of another owner
      */
@@ -63,12 +72,16 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
             Disk disk, Identity identity, ProcessContext<P> context, JournalCodecs codecs, int results, int fileBytes) {
         this.disk = disk;
         this.log = new SectorLog(disk, fileBytes);
-        this.header = JournalHeader.of(codecs.format(), context.self().index(), identity);
+        this.header = JournalHeader.of(context.self().index(), identity);
         this.context = context;
         this.codecs = codecs;
-        this.state = new JournalState(context.statesToKeep(), results);
+        this.fileBytes = fileBytes;
+        disk.folder().ifPresent(any -> H2Version.require());
+        this.archive =
+                disk.folder().map(folder -> ResultArchive.in(folder, codecs)).orElse(null);
+        this.state = new JournalState(context.statesToKeep(), results, archive);
         try {
-            disk.read().ifPresent(this::replay);
+            disk.read().ifPresentOrElse(this::replay, () -> state.openArchive(new byte[0]));
         } catch (IOException e) {
             throw new RefusedException("the journal " + disk + " cannot be opened: " + FileDisk.reason(e)
                     + "; name a folder that this user may read and write");
@@ -96,7 +109,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         ByteReader in = ByteReader.ofOwn(record);
         if (offset == 0) {
             stored = JournalHeader.read(in, header.identity());
-            header = (stored.hasBar() ? header.withBar() : header).after(stored);
+            header = header.after(stored);
         }
         state.read(stored, offset, in, codecs.decoder(stored.format()));
     }
@@ -166,6 +179,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
             /** It is harmless to revive an instance that has its result, so its end can wait for the next sync. */
             @Override
             public void ended(long instance) {
+                endedSinceCount++;
                 changed(!journal.ended(instance));
             }
 
@@ -181,6 +195,12 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         };
     }
 
+    /** The group's store has {@linkplain ResultStore#giveUpTo given up} results. The next sync records that. */
+    public void gaveUp(int group) {
+        changed.put(group, state.group(group));
+        urgent = true;
+    }
+
     /** What the process keeps beside its instances; empty in a new journal. */
     public byte[] note() {
         return state.note.clone();
@@ -194,7 +214,6 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** Sets the bar. Call this before the first sync, which then stores it together with the note. */
     public void bar(byte[] instances) {
         state.bar = instances.clone();
-        header = header.withBar();
     }
 
     /** Replaces the note with these bytes, which must not be empty. */
@@ -223,8 +242,11 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
             return false;
         }
         state.writeChanges(noteChanged, changed, codecs, out);
+        archiveOldResults();
         try {
-            log.append(out.take(), () -> state.checkpoint(header, codecs));
+            if (!log.append(out.take())) {
+                checkpoint();
+            }
         } catch (IOException e) {
             failure = new RefusedException("the journal " + disk + " cannot be written: " + FileDisk.reason(e)
                     + "; the process stops, and nothing that it has acknowledged is lost;"
@@ -236,6 +258,23 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         noteChanged = false;
         urgent = false;
         return true;
+    }
+
+    /** Counting visits all groups, so it happens only after many new results. */
+    private void archiveOldResults() {
+        int most = fileBytes / Disk.SECTOR;
+        if (endedSinceCount >= most / 4) {
+            endedSinceCount = 0;
+            state.archiveBeyond(most);
+        }
+    }
+
+    private void checkpoint() throws IOException {
+        byte[] checkpoint = state.checkpoint(header, codecs, fileBytes / FILE_BYTES_PER_RESULT_BYTE);
+        if (state.archiveBytes > 0) {
+            disk.perform(archive::apply);
+        }
+        log.replace(checkpoint, state.archiveBytes);
     }
 
     /** How many bytes a recovery would read. */

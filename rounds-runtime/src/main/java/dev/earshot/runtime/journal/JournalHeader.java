@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record JournalHeader(int format, String release, int process, Identity identity) {
-    /** From this format on, a checkpoint has a bar. Only a journal that needs one takes it. */
-    static final int WITH_BAR = 4;
+    private static final int WITH_BAR = 4;
+    private static final int WITH_ARCHIVE = 5;
 
     private static final Pattern OWNER = Pattern.compile("p(\\d{1,9}) of (.*)");
     private static final Codec<String> TEXT = Codec.of(String.class);
 
-    static JournalHeader of(int format, int process, Identity identity) {
-        return new JournalHeader(format, ReleaseVersion.OWN, process, identity);
+    static JournalHeader of(int process, Identity identity) {
+        return new JournalHeader(SectorLayout.FORMAT, ReleaseVersion.OWN, process, identity);
     }
 
     /**
@@ -76,8 +76,8 @@ record JournalHeader(int format, String release, int process, Identity identity)
         return format >= WITH_BAR;
     }
 
-    JournalHeader withBar() {
-        return new JournalHeader(WITH_BAR, release, process, identity);
+    boolean hasArchive() {
+        return format >= WITH_ARCHIVE;
     }
 
     String owner() {
@@ -99,6 +99,6 @@ record JournalHeader(int format, String release, int process, Identity identity)
         identity.difference(stored.identity).ifPresent(difference -> {
             throw UnreadableException.ofOtherIdentity(stored.owner(), difference);
         });
-        return of(format, process, identity.after(stored.identity));
+        return of(process, identity.after(stored.identity));
     }
 }

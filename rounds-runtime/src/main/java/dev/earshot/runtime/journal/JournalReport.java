@@ -1,11 +1,18 @@
 package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.ResultStore;
+import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -63,8 +70,19 @@ public final class JournalReport {
      */
     public record TornTail(int offset, boolean isRebuilt) {}
 
+    /**
+     * The results of a group.
+     *
+     * @param highest as many of them as were asked for
+     * @hidden
+     */
+    public record Results(long count, SortedMap<Long, Object> highest) {}
+
     private final Function<Identity, Optional<JournalCodecs>> classes;
-    private JournalState state = unbounded();
+    private final int mostListed;
+    private final Map<Integer, Results> results = new HashMap<>();
+    private final StorageVolume folder;
+    private JournalState state;
     private @Nullable JournalHeader header;
     private Optional<JournalCodecs> codecs = Optional.empty();
     private Optional<TornTail> tail = Optional.empty();
@@ -74,20 +92,24 @@ public final class JournalReport {
     private int fileBytes;
     private int usedBytes;
 
-    private JournalReport(Function<Identity, Optional<JournalCodecs>> classes) {
+    private JournalReport(Path file, Function<Identity, Optional<JournalCodecs>> classes, int mostListed) {
+        this.mostListed = mostListed;
         this.classes = classes;
+        this.folder = StorageVolume.toRead(file.toAbsolutePath().resolveSibling(""));
+        this.state = unbounded();
     }
 
     /**
      * Reads a file.
      *
      * @param classes the codecs for the identity in the file, if they are at hand
+     * @param mostListed it holds on to so many results of each group
      */
-    public static JournalReport of(Path file, Function<Identity, Optional<JournalCodecs>> classes) {
-        JournalReport report = new JournalReport(classes);
+    public static JournalReport of(Path file, Function<Identity, Optional<JournalCodecs>> classes, int mostListed) {
+        JournalReport report = new JournalReport(file, classes, mostListed);
         try {
             JournalFileReader.checkBeginning(file);
-            report.read(JournalFileReader.read(file));
+            report.readWithArchive(file);
         } catch (UnreadableException e) {
             report.refuse(e);
         } catch (IOException e) {
@@ -97,8 +119,40 @@ public final class JournalReport {
         return report;
     }
 
-    private static JournalState unbounded() {
-        return new JournalState(1, Integer.MAX_VALUE);
+    private JournalState unbounded() {
+        Function<byte[], Object> decoder =
+                bytes -> codecs.map(it -> it.resultOf(bytes)).orElse(bytes);
+        return new JournalState(1, ResultStore.ALL, new ResultArchive(folder, any -> new byte[0], decoder));
+    }
+
+    private void readWithArchive(Path file) throws IOException {
+        byte[] bytes = JournalFileReader.read(file);
+        try {
+            read(bytes);
+            state.groups().forEach((group, journal) -> results.put(group, highestResults(journal.past)));
+        } catch (RefusedException e) {
+            header = null;
+            byte[] later = JournalFileReader.read(file);
+            if (!Arrays.equals(bytes, 0, Disk.SECTOR, later, 0, Disk.SECTOR)) {
+                throw new IOException("its member has rewritten old results meanwhile; try again, or stop it first", e);
+            }
+            verdict = Verdict.DAMAGED;
+            problem = "cannot be used, since " + e.getMessage();
+        }
+    }
+
+    /** Reads all, so that each checksum is checked. */
+    private Results highestResults(ResultStore store) {
+        NavigableMap<Long, Object> highest = new TreeMap<>();
+        long count = 0;
+        for (ResultStore.Stored result : store.between(1, Long.MAX_VALUE)) {
+            count++;
+            highest.put(result.number(), result.value());
+            if (highest.size() > mostListed) {
+                highest.pollFirstEntry();
+            }
+        }
+        return new Results(count, highest);
     }
 
     private void read(byte[] file) {
@@ -179,6 +233,14 @@ public final class JournalReport {
                     state.position,
                     decoder(stored.format()).map(it -> groups),
                     codecs.isPresent());
+        });
+    }
+
+    /** The results of the group's ended instances, with the archived ones. In a damaged journal, only the others. */
+    public Results results(int group) {
+        return results.computeIfAbsent(group, any -> {
+            Map<Long, Object> recent = state.group(group).recovered().results();
+            return new Results(recent.size(), new TreeMap<>(recent));
         });
     }
 

@@ -2,6 +2,10 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.member.ResultStore;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -12,11 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** What the records of a journal add up to, and their layout after the header. */
 @NullMarked
 final class JournalState {
-    /** Where a checkpoint has more bytes, old results are forgotten early. */
-    private static final int LARGE = 64 << 20;
-
     private final int mostStates;
     private final int mostResults;
+    private final @Nullable ResultArchive archive;
     private final SortedMap<Integer, GroupJournal> groups = new TreeMap<>();
 
     long position;
@@ -25,14 +27,25 @@ final class JournalState {
     /** Unlike the note, it may be large and never changes, so only checkpoints hold it. */
     byte[] bar = {};
 
-    /** It retains so many states of each live instance, and results of each group. */
-    JournalState(int mostStates, int mostResults) {
+    /** How many bytes of the last checkpoint that it gave are for the archive. */
+    int archiveBytes;
+
+    /**
+     * It retains so many states of each live instance, and results of each group.
+     *
+     * @param archive null if the disk has no place for one
+     */
+    JournalState(int mostStates, int mostResults, @Nullable ResultArchive archive) {
+        this.archive = archive;
         this.mostStates = mostStates;
         this.mostResults = mostResults;
     }
 
     GroupJournal group(int group) {
-        return groups.computeIfAbsent(group, key -> new GroupJournal(mostStates, mostResults));
+        return groups.computeIfAbsent(
+                group,
+                key -> new GroupJournal(
+                        mostStates, new ResultStore(mostResults, archive == null ? null : archive.of(key))));
     }
 
     SortedMap<Integer, GroupJournal> groups() {
@@ -53,12 +66,26 @@ final class JournalState {
             if (offset == 0 && stored.hasBar()) {
                 bar = in.readBytes();
             }
-            while (decoder != null && in.remaining() > 0) {
-                group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, offset == 0, decoder);
+            if (offset == 0) {
+                openArchive(stored.hasArchive() ? in.readBytes() : new byte[0]);
             }
+            while (decoder != null && in.remaining() > 0) {
+                group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, offset == 0, stored, decoder);
+            }
+        } catch (RefusedException | UnreadableException e) {
+            throw e;
         } catch (RuntimeException e) {
             // beside malformed bytes, those of another type can break a constructor
             throw UnreadableException.ofOtherCode(stored.owner(), offset, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reading a checkpoint does this. Without one, call it before any group is used. */
+    void openArchive(byte[] logged) {
+        if (archive != null) {
+            archive.open(logged);
+        } else if (logged.length > 0) {
+            throw UnreadableException.withoutArchive();
         }
     }
 
@@ -72,31 +99,53 @@ final class JournalState {
         });
     }
 
-    /** The checkpoint of the next position. */
-    byte[] checkpoint(JournalHeader header, JournalCodecs codecs) {
-        byte[] all = everything(header, codecs);
-        while (all.length > LARGE && forgetOlderResults() > 0) {
-            all = everything(header, codecs);
+    /** Moves old results to the archive if more than so many are in memory. */
+    void archiveBeyond(int most) {
+        if (groups.values().stream().mapToLong(it -> it.past.inMemory()).sum() > most) {
+            archiveOlderHalves();
         }
-        return all;
     }
 
-    private int forgetOlderResults() {
-        return groups.values().stream().mapToInt(GroupJournal::forgetOlderHalf).sum();
+    private void archiveOlderHalves() {
+        if (archive != null) {
+            // the note has the random number of the incarnation
+            archive.saltIfUnused(Arrays.hashCode(note));
+            groups.values().forEach(it -> it.past.archiveOlderHalf());
+        }
     }
 
-    private byte[] everything(JournalHeader header, JournalCodecs codecs) {
-        ByteWriter all = new ByteWriter();
-        header.write(all);
-        all.writeNumber(position + 1);
-        all.writeBytes(note);
-        if (header.hasBar()) {
-            all.writeBytes(bar);
+    /**
+     * The checkpoint of the next position.
+     *
+     * @param resultBytes the results beyond so many bytes move to the archive, if there is one
+     */
+    byte[] checkpoint(JournalHeader header, JournalCodecs codecs, int resultBytes) {
+        ByteWriter ofGroups = new ByteWriter();
+        while (writeGroups(codecs, ofGroups) > resultBytes && archive != null) {
+            ofGroups.cut(0);
+            archiveOlderHalves();
         }
-        groups.forEach((group, journal) -> {
-            all.writeNumber(group);
-            journal.writeAll(codecs, all);
-        });
-        return all.take();
+        byte[] archived = archive == null ? new byte[0] : archive.commit();
+        archiveBytes = archived.length;
+        ByteWriter first = new ByteWriter();
+        header.write(first);
+        first.writeNumber(position + 1);
+        first.writeBytes(note);
+        first.writeBytes(bar);
+        first.writeBytes(archived);
+        return ByteBuffer.allocate(first.size() + ofGroups.size())
+                .put(first.take())
+                .put(ofGroups.take())
+                .array();
+    }
+
+    /** Returns how many of the bytes are for the results of ended instances. */
+    private long writeGroups(JournalCodecs codecs, ByteWriter out) {
+        long ofResults = 0;
+        for (Map.Entry<Integer, GroupJournal> group : groups.entrySet()) {
+            out.writeNumber(group.getKey());
+            ofResults += group.getValue().writeAll(codecs, out);
+        }
+        return ofResults;
     }
 }

@@ -5,7 +5,6 @@ import static dev.earshot.runtime.journal.SectorLayout.BLOCK;
 import static dev.earshot.runtime.journal.SectorLayout.FORMAT;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
@@ -36,26 +35,32 @@ final class SectorLog {
         return end;
     }
 
-    /** Keeps the record; or, where there is no room, the checkpoint, which stands for it and for all before. */
-    void append(byte[] record, Supplier<byte[]> checkpoint) throws IOException {
+    /** Keeps the record, unless there is no room for it. Returns whether it did. */
+    boolean append(byte[] record) throws IOException {
         long room = SectorLayout.room(FORMAT, record.length);
         if (room > size - end) {
-            replace(checkpoint.get());
-            return;
+            return false;
         }
         byte[] blocks = new byte[(int) room];
         SectorLayout.put(record, end, size, identity, blocks);
         disk.write(end, blocks);
         end += blocks.length;
+        return true;
     }
 
-    private void replace(byte[] checkpoint) throws IOException {
+    /**
+     * Begins a new file with the checkpoint, which stands for all records so far.
+     *
+     * @param passing so many of its bytes will not be in the next checkpoint, and so do not make the file grow further
+     */
+    void replace(byte[] checkpoint, int passing) throws IOException {
         if (checkpoint.length > LARGEST_CHECKPOINT) {
-            throw new IOException("the states of live instances take " + checkpoint.length + " bytes, and "
-                    + LARGEST_CHECKPOINT + " fit");
+            throw new IOException("the live instances and the results in memory take " + checkpoint.length
+                    + " bytes, and " + LARGEST_CHECKPOINT + " fit");
         }
         int room = (int) SectorLayout.room(FORMAT, checkpoint.length);
-        size = (int) Math.min(LARGEST_FILE, Math.max(3L * room, Math.min(usual, 4L * size)));
+        int once = passing / BLOCK * BLOCK;
+        size = (int) Math.min(LARGEST_FILE, once + Math.max(3L * (room - once), Math.min(usual, 4L * size)));
         CRC32C sum = new CRC32C();
         sum.update(checkpoint);
         identity = (int) sum.getValue();

@@ -38,6 +38,13 @@ final class UnreadableException extends RuntimeException {
                         + "); keep the journal, and use the classes of " + owner);
     }
 
+    static UnreadableException withoutArchive() {
+        return new UnreadableException(
+                -1,
+                "has its old results in the file " + ResultArchive.FILE + " of its folder, which this Disk does not"
+                        + " offer; keep the journal, and open its folder as a FileDisk");
+    }
+
     static UnreadableException ofUnknownOwner(String how) {
         return new UnreadableException(
                 -1,

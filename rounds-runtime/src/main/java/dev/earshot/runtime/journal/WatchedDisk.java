@@ -1,5 +1,6 @@
 package dev.earshot.runtime.journal;
 
+import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.util.Optional;
@@ -70,6 +71,26 @@ public final class WatchedDisk implements Disk {
         begin();
         try {
             disk.replace(sectors, size);
+        } finally {
+            end();
+        }
+    }
+
+    @Override
+    public boolean acceptsLoss() {
+        return disk.acceptsLoss();
+    }
+
+    @Override
+    public Optional<StorageVolume> folder() {
+        return disk.folder();
+    }
+
+    @Override
+    public void perform(StorageVolume.Access change) throws IOException {
+        begin();
+        try {
+            disk.perform(change);
         } finally {
             end();
         }

@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongPredicate;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member has 1 and 2, decides 9, and then fetches 3 and 4. It evicts 1, 2, 3, 4 and 9, in that order.
  *
+ * <p>A journal moves the older results to {@linkplain ArchivedResults an archive}. Those count as equally old, and as older
+ * than all in memory.
+ *
  * @hidden
  */
 @Internal
@@ -30,7 +35,15 @@ public final class ResultStore implements PastResults {
     /** The round of a result that this process has not put out itself. */
     public static final int LEARNED = -1;
 
+    /** The capacity of a store that evicts nothing. */
+    public static final int ALL = Integer.MAX_VALUE;
+
     static final long OLDEST = 0;
+
+    /** Each new result removes at most so many from the archive, so that no turn takes long. */
+    private static final int REMOVED_PER_RESULT = 64;
+
+    private static final int REMOVED_AT_ONCE = 1 << 14;
 
     /**
      * The result of one instance.
@@ -41,7 +54,8 @@ public final class ResultStore implements PastResults {
      */
     public record Stored(long number, Object value, int round, long date) {}
 
-    private final int capacity;
+    private final long capacity;
+    private final @Nullable ArchivedResults archive;
     private final PagedLongMap<Stored> byNumber = new PagedLongMap<>();
     /** The results that were added in the order of their dates, as most are. */
     private final Deque<Stored> ended = new ArrayDeque<>();
@@ -50,10 +64,17 @@ public final class ResultStore implements PastResults {
 
     private LongPredicate isBarred = number -> false;
     private long latest = OLDEST;
+    private long givenUpTo;
 
     /** An empty store for so many results, and at least one. */
     public ResultStore(int capacity) {
-        this.capacity = Math.max(1, capacity);
+        this(capacity, null);
+    }
+
+    /** A store that begins with the results of the archive, if there is one. */
+    public ResultStore(int capacity, @Nullable ArchivedResults archive) {
+        this.capacity = capacity == ALL ? Long.MAX_VALUE : Math.max(1, capacity);
+        this.archive = archive;
     }
 
     private static int compareDates(Stored one, Stored other) {
@@ -107,18 +128,66 @@ public final class ResultStore implements PastResults {
     }
 
     private void insert(Stored result, Queue<Stored> queue) {
-        if (byNumber.add(result.number(), result)) {
+        if (!isGivenUp(result.number()) && archived(result.number()) == null && byNumber.add(result.number(), result)) {
             queue.add(result);
         }
     }
 
-    /** Evicts the results beyond the capacity. */
+    /** Evicts the results beyond the capacity. A large excess in the archive takes several calls. */
     public void evict() {
-        while (byNumber.size() > capacity) {
-            boolean isEndedOlder =
-                    backdated.isEmpty() || (!ended.isEmpty() && compareDates(ended.element(), backdated.element()) < 0);
-            byNumber.remove((isEndedOlder ? ended : backdated).remove().number());
+        trimArchive(REMOVED_PER_RESULT);
+        while (byNumber.size() > capacity && archivedCount() == 0) {
+            removeOldest();
         }
+    }
+
+    private void trimArchive(int most) {
+        for (int left = most; left > 0 && archive != null && (size() > capacity || givenUpTo > 0); left--) {
+            OptionalLong lowest = archive.ceiling(1);
+            if (lowest.isEmpty() || (size() <= capacity && !isGivenUp(lowest.getAsLong()))) {
+                return;
+            }
+            archive.remove(lowest.getAsLong());
+        }
+    }
+
+    private Stored removeOldest() {
+        boolean isEndedOlder =
+                backdated.isEmpty() || (!ended.isEmpty() && compareDates(ended.element(), backdated.element()) < 0);
+        Stored oldest = (isEndedOlder ? ended : backdated).remove();
+        byNumber.remove(oldest.number());
+        return oldest;
+    }
+
+    /** Moves the older half of the results in memory to the archive, if there is one. */
+    public void archiveOlderHalf() {
+        for (int left = (byNumber.size() + 1) / 2; left > 0 && archive != null; left--) {
+            Stored oldest = removeOldest();
+            archive.add(oldest.number(), oldest.value());
+        }
+    }
+
+    /** Gives up the results of all instances from 1 to this one, also those that are yet to come. */
+    public void giveUpTo(long last) {
+        if (last <= givenUpTo) {
+            return;
+        }
+        givenUpTo = last;
+        for (Stored it = byNumber.floor(last); it != null; it = byNumber.floor(last)) {
+            byNumber.remove(it.number());
+        }
+        ended.removeIf(it -> it.number() <= last);
+        backdated.removeIf(it -> it.number() <= last);
+        trimArchive(REMOVED_AT_ONCE);
+    }
+
+    /** The instance up to which results are given up; 0 if none is. */
+    public long givenUpTo() {
+        return givenUpTo;
+    }
+
+    private boolean isGivenUp(long number) {
+        return givenUpTo > 0 && number <= givenUpTo;
     }
 
     /** Names the instances from before this incarnation, and dates their results back. */
@@ -137,33 +206,87 @@ public final class ResultStore implements PastResults {
     @Override
     public @Nullable Object get(long number) {
         Stored result = byNumber.get(number);
-        return result == null ? null : result.value();
+        return result == null ? archived(number) : result.value();
     }
 
-    /** The number of results. */
-    public int size() {
+    private @Nullable Object archived(long number) {
+        return archive == null || isGivenUp(number) ? null : archive.get(number);
+    }
+
+    /** The lowest instance with a result in the archive, from this one on. */
+    public OptionalLong nextArchived(long number) {
+        return archive == null ? OptionalLong.empty() : archive.ceiling(Math.max(number, givenUpTo + 1));
+    }
+
+    private long archivedCount() {
+        return archive == null ? 0 : archive.size();
+    }
+
+    /** The number of results, including those that are given up and not yet removed. */
+    public long size() {
+        return byNumber.size() + archivedCount();
+    }
+
+    /** The number of results in memory. */
+    public int inMemory() {
         return byNumber.size();
+    }
+
+    /** Whether the next result evicts one. */
+    public boolean isFull() {
+        return size() >= capacity;
+    }
+
+    /** The lowest instance with a result, from this one on. */
+    public OptionalLong next(long number) {
+        Stored recent = byNumber.ceiling(number);
+        OptionalLong old = nextArchived(number);
+        return recent == null || (old.isPresent() && old.getAsLong() < recent.number())
+                ? old
+                : OptionalLong.of(recent.number());
+    }
+
+    /** The lowest instance without a result, from this one on. It passes a run in the archive without reading it. */
+    public long nextMissing(long number) {
+        long next = number;
+        while (true) {
+            if (byNumber.get(next) != null) {
+                next++;
+            } else if (archive != null && nextArchived(next).equals(OptionalLong.of(next))) {
+                next = archive.lastOfRun(next) + 1;
+            } else {
+                return next;
+            }
+        }
     }
 
     /** A view of the results from first to last, inclusive, by ascending number. */
     public Iterable<Stored> between(long first, long last) {
-        return () -> Stream.iterate(byNumber.ceiling(first), it -> it != null && it.number() <= last, this::after)
+        return () -> Stream.iterate(from(first, last), Objects::nonNull, it -> after(it, last))
                 .iterator();
     }
 
-    private @Nullable Stored after(Stored result) {
-        return result.number() == Long.MAX_VALUE ? null : byNumber.ceiling(result.number() + 1);
+    private @Nullable Stored after(Stored result, long last) {
+        return result.number() == last ? null : from(result.number() + 1, last);
+    }
+
+    private @Nullable Stored from(long first, long last) {
+        OptionalLong next = next(first);
+        if (next.isEmpty() || next.getAsLong() > last) {
+            return null;
+        }
+        long number = next.getAsLong();
+        Stored recent = byNumber.get(number);
+        return recent != null ? recent : new Stored(number, Objects.requireNonNull(archived(number)), LEARNED, OLDEST);
     }
 
     private Stream<Stored> all() {
         return Stream.concat(backdated.stream(), ended.stream());
     }
 
-    /** The newest results, at most so many, in the order in which they will be evicted. */
-    public List<Stored> newest(int most) {
-        return all().sorted(ResultStore::compareDates)
-                .skip(Math.max(0, size() - most))
-                .toList();
+    /** The results in memory, in the order in which they will be evicted. */
+    public List<Stored> recent() {
+        return all().sorted(ResultStore::compareDates).toList();
     }
 
     @Override

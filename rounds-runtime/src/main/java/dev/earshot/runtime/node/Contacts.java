@@ -50,6 +50,10 @@ final class Contacts {
 
     /** Returns who is still suspected. */
     PidSet heard(int from, long now) {
+        if (links.isInDoubt(from) && !links.isInDoubt(self)) {
+            // it takes no part, and may wait for its operator for long
+            return suspected;
+        }
         lastHeard[from] = now;
         // a peer that speaks and does not hear has taken nothing
         if (reported[from] == null || !reported[from].contains(self)) {

@@ -6,6 +6,7 @@ import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.HelloTrailer;
 import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.LookupMessage;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.SenderJournalPosition;
@@ -45,7 +46,9 @@ final class FrameInbox {
                 && links.listensTo(frame.from(), first instanceof SenderJournalPosition stamp ? stamp : null)
                 && links.isLinked(frame.from())) {
             groups.suspect(contacts.heard(frame.from(), now));
-            parts.forEach(part -> pass(frame.from(), part));
+            if (links.doubt() != Doubt.COPIED) {
+                parts.forEach(part -> pass(frame.from(), part));
+            }
         } else if (parts.stream().anyMatch(part -> !(part instanceof SenderJournalPosition))) {
             unlinked++;
         }
@@ -93,7 +96,7 @@ final class FrameInbox {
         }
     }
 
-    private void admitGroups() {
+    void admitGroups() {
         if (links.isAdmitted() && !groups.isAdmitted()) {
             InstanceSet barred = links.bar().numbers();
             notices.say(

@@ -130,7 +130,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         boolean needsMajority = blueprint.decidesByMajority();
         this.histories = new GroupHistories(
                 this::machine,
-                share(count, settings.results()),
+                share(count, settings.retained(false)),
                 history -> new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this));
         if (settings.sharesInputs()) {
             histories.learnMissed();
@@ -159,7 +159,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     /** One group's share of a common bound, as a power of two. */
     static int share(int groups, int bound) {
-        return Integer.highestOneBit(2 * Math.max(FEWEST, bound / groups) - 1);
+        return bound == ResultStore.ALL ? bound : Integer.highestOneBit(2 * Math.max(FEWEST, bound / groups) - 1);
     }
 
     void at(long time) {
@@ -173,7 +173,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             ResultStore results = stores.apply(group);
             results.bar(instance -> barred.contains(instance, instance));
             MemberMachine.Builder<P> builder = MemberMachine.builder(context, (to, batch) -> send(to, group, batch))
-                    .limits(mostLive(), share(count, settings.results()))
+                    .limits(mostLive(), 0)
                     .seed(seed + group)
                     .journal(journals.apply(group))
                     .results(results)
@@ -521,15 +521,29 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         return next;
     }
 
-    /** The results that are kept. */
-    List<Decision<Object>> results() {
-        List<Decision<Object>> all = new ArrayList<>();
-        machines.forEach((group, machine) -> machine.results().forEach((instance, value) -> {
+    /** The groups that have been used. */
+    List<Integer> used() {
+        return machines.keySet().stream().sorted().toList();
+    }
+
+    /** The lowest of these results that are durable, at most so many. */
+    List<Decision<Object>> results(int group, InstanceSet wanted, int most) {
+        List<Decision<Object>> page = new ArrayList<>();
+        histories.of(group).lowestResults(wanted, most).forEach((instance, value) -> {
             if (undecided.get(new InstanceId(group, instance)) == null) {
-                all.add(new Decision<>(group, instance, context.copyOfResult(value)));
+                page.add(new Decision<>(group, instance, context.copyOfResult(value)));
             }
-        }));
-        return all;
+        });
+        return page;
+    }
+
+    ResultStore pastResults(int group) {
+        return machine(group).pastResults();
+    }
+
+    /** Gives up the results of the instances up to this one, but of none above the highest that is used here. */
+    void giveUp(int group, long last) {
+        pastResults(group).giveUpTo(Math.min(last, machine(group).lastStarted()));
     }
 
     InstanceSet heard() {

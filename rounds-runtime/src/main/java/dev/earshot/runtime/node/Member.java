@@ -85,7 +85,28 @@ public final class Member<I, O> implements AutoCloseable {
     }
 
     /**
-     * Its results. A subscriber first gets those that are remembered, also from before a restart, and then each new
+     * Gives up this member's results of the instances from 1 to this one, also those that are still to be decided. The
+     * numbers stay used. Numbers above the highest that this member has used are not affected, nor are the other members.
+     *
+     * @return a stage that completes once that is in the journal
+     * @throws IllegalArgumentException if the number is below 1
+     * @since 0.10.0
+     */
+    public CompletionStage<Void> forget(long last) {
+        return forget(0, last);
+    }
+
+    /**
+     * The same in one of several groups, counted from 0.
+     *
+     * @since 0.10.0
+     */
+    public CompletionStage<Void> forget(int group, long last) {
+        return node.forget(group, last);
+    }
+
+    /**
+     * Its results. A subscriber gets those that are remembered, also from before a restart, and each new
      * one. They are not in the order of their numbers, and instances in which it took no part may be missing. A subscriber
      * that falls too far behind gets an error.
      */

@@ -18,6 +18,7 @@ import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.wire.Greeting;
+import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
@@ -29,7 +30,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -215,7 +215,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         statuses.sample(now);
         long next = now - pausedUntil < 0 ? pausedUntil : machine.finish();
         clients.flush();
-        return next;
+        return subscribers.catchUp() ? Math.min(next, now() + ResultBacklog.POLL_NANOS) : next;
     }
 
     @Override
@@ -260,19 +260,21 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         return requests.read(group, instance);
     }
 
+    CompletableFuture<Void> forget(int group, long last) {
+        return requests.forget(group, last);
+    }
+
     CompletableFuture<MemberStatus> status() {
         return statuses.ask();
     }
 
     void subscribe(Flow.Subscriber<Object> subscriber) {
         thread.ask(() -> {
-                    subscribers.add(subscriber, machine.results());
+                    subscribers.add(subscriber, new ResultBacklog(machine, InstanceSet.exact()));
                     return null;
                 })
                 .exceptionally(cancelled -> {
-                    Subscribers late = new Subscribers();
-                    late.add(subscriber, List.of());
-                    late.end(cancelled);
+                    Subscribers.refuse(subscriber, cancelled);
                     return null;
                 });
     }

@@ -14,9 +14,13 @@ import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sideline.Sidelining;
+import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
+import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.InstanceState;
+import dev.earshot.runtime.wire.JournalStanding;
+import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.MemberCondition;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.PeerAdmission;
@@ -26,6 +30,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.PrintedLines;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -60,6 +65,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private final Notices notices;
     private final Optional<JournalFile<P>> journal;
     private final PeerAdmission links;
+    private final OperatorConsent consent;
     private final Contacts contacts;
     private final InboundFrameQueue intake;
     private final FrameInbox inbox;
@@ -70,6 +76,14 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private final Identity identity;
     private final @Nullable Disk disk;
     private final boolean isNew;
+    private final int mostHeld;
+
+    /** The requests that wait until a copied journal is confirmed. */
+    private final List<Runnable> heldRequests = new ArrayList<>();
+
+    /** The answers that wait for the next sync. */
+    private final List<Runnable> givenUp = new ArrayList<>();
+
     private long now;
     private long nextHeartbeat;
     private long beats;
@@ -100,7 +114,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         ModelContext site = ModelContext.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
         this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
-        int retained = Groups.share(blueprint.groups, settings.results());
+        int retained = Groups.share(blueprint.groups, settings.retained(disk != null));
         this.journal = Optional.ofNullable(disk)
                 .map(it -> new JournalFile<>(
                         it, blueprint.wire.own(), context, blueprint.codecs(), retained, settings.fileBytes()));
@@ -125,8 +139,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                         .orElse(null),
                 position(),
                 settings.first(),
+                new JournalStanding(blueprint.protocol.spec().claimsMajority(), place(disk)),
                 random,
                 notices::complain);
+        this.consent = new OperatorConsent(links, blueprint.protocol, n, disk, notices);
+        this.mostHeld = 3 * settings.mostInstances();
         refuseIfWentBack();
         if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {
             notices.warn(
@@ -160,6 +177,15 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             InputWarnings.of(context, settings.sharesInputs()).forEach(notices::warn);
             PrintedLines.warningOfUnmutedLog(context.protocol().type()).ifPresent(notices::warn);
         }
+    }
+
+    private static long place(@Nullable Disk disk) {
+        return disk == null ? 0 : disk.folder().map(StorageVolume::place).orElse(0L);
+    }
+
+    /** A copied journal is resumed, but the groups stand still until it is confirmed. */
+    private boolean isUnconfirmed() {
+        return links.doubt() == Doubt.COPIED;
     }
 
     private void refuseIfWentBack() {
@@ -242,7 +268,13 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @param asker gets one reply, at once or in a later turn, unless the input is forwarded
      */
     public void request(Frame.Input input, Consumer<Reply> asker) {
-        if (input.process() == self) {
+        if (input.process() == self && isUnconfirmed()) {
+            if (heldRequests.size() < mostHeld) {
+                heldRequests.add(() -> request(input, asker));
+            } else {
+                asker.accept(Reply.unanswered(input.group(), input.instance()));
+            }
+        } else if (input.process() == self) {
             groups.propose(input.group(), input.instance(), input.value(), asker);
         } else {
             outbox.add(input.process(), input);
@@ -256,7 +288,24 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @param reader gets one state, at once or in a later turn
      */
     public void read(int group, long instance, Consumer<InstanceState> reader) {
-        groups.read(new InstanceId(group, instance), reader);
+        if (isUnconfirmed()) {
+            heldRequests.add(() -> read(group, instance, reader));
+        } else {
+            groups.read(new InstanceId(group, instance), reader);
+        }
+    }
+
+    /**
+     * Gives up the results of the instances up to this one. A new incarnation that is not admitted has none.
+     *
+     * @param done runs once that is durable
+     */
+    public void giveUp(int group, long last, Runnable done) {
+        if (groups.isAdmitted()) {
+            groups.giveUp(group, last);
+            journal.ifPresent(it -> it.gaveUp(group));
+        }
+        givenUp.add(done);
     }
 
     /** The failure that a reply of the kind {@link Reply.Kind#ABSENT} stands for. */
@@ -280,13 +329,15 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             outbox.drainUnsendable(groups::fail);
         }
         readFrames();
+        consent.ask();
+        inbox.admitGroups();
         groups.suspect(contacts.suspected(now));
-        sync(groups.tick());
-        long next = groups.flush();
+        long next = runGroups();
+        consent.spend();
         boolean beat = now >= nextHeartbeat;
         boolean hellos = beat && beats++ % BEATS_PER_HELLO == 0;
         invariants.hellosLeave(!links.needsSync(), position());
-        if (beat) {
+        if (beat && !isUnconfirmed()) {
             groups.repeatOffers();
         }
         links.requestPages(beat, (request, to) -> outbox.add(to, request));
@@ -300,6 +351,18 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             reportSidelined();
         }
         return outbox.hasUnsendable() ? now : Math.min(next, nextHeartbeat);
+    }
+
+    /** Lets timers run out, syncs, and releases what waited for that. Returns the time of the next timer. */
+    private long runGroups() {
+        if (!isUnconfirmed()) {
+            heldRequests.forEach(Runnable::run);
+            heldRequests.clear();
+        }
+        sync((!isUnconfirmed() && groups.tick()) || (!givenUp.isEmpty() && links.isAdmitted()));
+        givenUp.forEach(Runnable::run);
+        givenUp.clear();
+        return isUnconfirmed() ? Long.MAX_VALUE : groups.flush();
     }
 
     private void reportSidelined() {
@@ -352,7 +415,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     public MemberStatus status() {
         long time = ports.now();
         MemberStatus status = new MemberStatus(
-                links.isAdmitted(),
+                !links.isInDoubt(self),
                 links.floor(),
                 groups.heard().frontier(),
                 groups.undecided(),
@@ -369,6 +432,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
 
     /** The hint of the status about a process, of which the carrier believes this. */
     String hint(int process, String believed) {
+        if (process == self && !consent.question().isEmpty()) {
+            return believed + MemberCondition.QUESTION + consent.question();
+        }
         return believed
                 + (sidelined().contains(process) ? MemberCondition.SIDELINED : "")
                 + (process == self && groups.cannotLearn() ? MemberCondition.CANNOT_LEARN : "");
@@ -379,9 +445,25 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         return groups.histories.isLearning();
     }
 
-    /** The durable results that it remembers. */
+    /** All durable results that it retains. A {@link ResultBacklog} gives them without filling the memory. */
     public List<Decision<Object>> results() {
-        return groups.results();
+        List<Decision<Object>> all = new ArrayList<>();
+        groups().forEach(group -> all.addAll(results(group, InstanceSet.exact().complement(), Integer.MAX_VALUE)));
+        return all;
+    }
+
+    List<Integer> groups() {
+        return groups.used();
+    }
+
+    List<Decision<Object>> results(int group, InstanceSet wanted, int most) {
+        return groups.results(group, wanted, most);
+    }
+
+    /** Whether a result that is not below the wanted ones is on the disk. */
+    boolean hasArchived(int group, InstanceSet wanted) {
+        return wanted.runs() > 0
+                && groups.pastResults(group).nextArchived(wanted.first(0)).isPresent();
     }
 
     /** What it knows of the instances of group 0; empty until it is admitted. */

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.api.Internal;
 import java.util.function.LongFunction;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param self the index of the process
  * @param first whether the operator vouches that the process has never run
  * @param mostInstances it takes no proposal while this many instances are undecided
- * @param results it remembers the results of this many ended instances
+ * @param results it remembers the results of this many ended instances, or {@link ResultStore#ALL}
  * @param intakeBytes it drops a frame if more than this many bytes would wait for a turn
  * @param fileBytes the size up to which a file of the journal grows before a checkpoint
  * @param joining gives its input for an instance that others began; null if it waits for a proposal
@@ -33,6 +34,14 @@ public record NodeSettings(
         boolean sharesInputs) {
     /** The intake of a deployed member, in bytes. */
     public static final int INTAKE = 8 << 20;
+
+    /** How many results a member without a journal retains by default, since only its memory holds them. */
+    private static final int WITHOUT_JOURNAL = 1 << 14;
+
+    /** How many results it retains. */
+    public int retained(boolean hasJournal) {
+        return results == ResultStore.ALL && !hasJournal ? WITHOUT_JOURNAL : results;
+    }
 
     /** For a member that keeps its inputs to itself. */
     public NodeSettings(

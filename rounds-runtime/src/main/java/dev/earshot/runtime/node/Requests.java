@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.wire.Connection;
@@ -21,6 +22,8 @@ import java.util.function.Supplier;
 
 /** Serves the users of a member: clients on a connection, and callers in this JVM. Both run on their own threads. */
 final class Requests {
+    /** A client waits for the member after so many bytes of requests. Until then, all that it sends can share a sync. */
+    private static final int BYTES_AHEAD = 1 << 18;
 
     private final int self;
     private final int mostInstances;
@@ -50,14 +53,17 @@ final class Requests {
         this.proposals = new Semaphore(3 * mostInstances);
     }
 
-    /** A client has one request at a time with the member, so TCP holds back one that floods it. */
+    /** A client can be only a little ahead of the member, so TCP holds back one that floods it. */
     void serve(Connection client) throws IOException {
         Consumer<Reply> asker = reply -> client.send(out -> wire.write(reply, out));
         try {
+            long ahead = 0;
             while (!thread.isStopping()) {
                 List<Frame.Input> inputs = new ArrayList<>();
                 AtomicBoolean asked = new AtomicBoolean();
-                wire.readRequests(client.read(), inputs::add, () -> asked.set(true));
+                ByteReader requests = client.read();
+                ahead += requests.remaining();
+                wire.readRequests(requests, inputs::add, () -> asked.set(true));
                 CompletableFuture<MemberStatus> answer = asked.get() ? status.get() : null;
                 CompletableFuture<?> taken = inputs.isEmpty()
                         ? CompletableFuture.completedFuture(null)
@@ -70,7 +76,10 @@ final class Requests {
                     client.read();
                     return;
                 }
-                taken.join();
+                if (ahead >= BYTES_AHEAD && !inputs.isEmpty()) {
+                    taken.join();
+                    ahead = 0;
+                }
             }
         } catch (MalformedException e) {
             notices.refuse("a client: " + e.getMessage());
@@ -116,6 +125,14 @@ final class Requests {
             } else {
                 future.complete(Optional.ofNullable(state.result()));
             }
+            MemberThread.clearInterrupt();
+        }));
+    }
+
+    CompletableFuture<Void> forget(int group, long last) {
+        wire.requireInstance("forget", group, last);
+        return thread.later(future -> machine.giveUp(group, last, () -> {
+            future.complete(null);
             MemberThread.clearInterrupt();
         }));
     }

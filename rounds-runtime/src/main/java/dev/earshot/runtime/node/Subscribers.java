@@ -4,6 +4,7 @@ import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.runtime.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
@@ -14,32 +15,74 @@ final class Subscribers {
     private static final int BEHIND = 1 << 16;
     private static final Executor THREADS = Executors.newCachedThreadPool(Daemons.named("earshot-decisions"));
 
-    private final List<SubmissionPublisher<Object>> all = new ArrayList<>();
+    private static final class Subscription {
+        final SubmissionPublisher<Object> publisher = new SubmissionPublisher<>(THREADS, Integer.MAX_VALUE);
+        final ResultBacklog backlog;
 
-    void add(Flow.Subscriber<Object> subscriber, List<Decision<Object>> earlier) {
-        SubmissionPublisher<Object> publisher = new SubmissionPublisher<>(THREADS, earlier.size() + BEHIND);
+        /** The remembered results that wait for the subscriber enlarge its buffer. */
+        int remembered;
+
+        Subscription(ResultBacklog backlog) {
+            this.backlog = backlog;
+        }
+
+        void catchUp() {
+            int before = publisher.estimateMaximumLag();
+            backlog.deliver(publisher::estimateMaximumLag, publisher::submit);
+            remembered = Math.max(remembered, publisher.estimateMaximumLag() - before);
+        }
+    }
+
+    private final List<Subscription> all = new ArrayList<>();
+
+    void add(Flow.Subscriber<Object> subscriber, ResultBacklog earlier) {
+        Subscription subscription = new Subscription(earlier);
+        subscription.publisher.subscribe(subscriber);
+        all.add(subscription);
+        subscription.catchUp();
+    }
+
+    /** Ends a subscription to a member that has stopped. */
+    static void refuse(Flow.Subscriber<Object> subscriber, Throwable reason) {
+        SubmissionPublisher<Object> publisher = new SubmissionPublisher<>(THREADS, 1);
         publisher.subscribe(subscriber);
-        earlier.forEach(publisher::submit);
-        all.add(publisher);
+        publisher.closeExceptionally(reason);
+    }
+
+    /** Gives the subscribers further remembered results. Returns whether one still lacks some. */
+    boolean catchUp() {
+        boolean isBehind = false;
+        for (Subscription it : all) {
+            if (!it.backlog.isEmpty() && it.publisher.hasSubscribers()) {
+                it.catchUp();
+                isBehind |= !it.backlog.isEmpty();
+            }
+        }
+        return isBehind;
     }
 
     void tell(Reply result) {
-        all.removeIf(publisher -> {
-            if (publisher.offer(new Decision<>(result.group(), result.instance(), result.value()), null) < 0) {
-                publisher.closeExceptionally(new IllegalStateException("the subscriber is more than " + BEHIND
+        all.removeIf(it -> {
+            it.backlog.skip(result.group(), result.instance());
+            int lag = it.publisher.submit(new Decision<>(result.group(), result.instance(), result.value()));
+            if (lag > BEHIND + it.remembered) {
+                it.publisher.closeExceptionally(new IllegalStateException("the subscriber is more than " + BEHIND
                         + " decisions behind; subscribe again for those that are remembered"));
             }
-            return !publisher.hasSubscribers();
+            return !it.publisher.hasSubscribers();
         });
     }
 
     /** Ends all subscriptions. The reason is null if the member was closed. */
     void end(Throwable reason) {
-        for (SubmissionPublisher<Object> publisher : all) {
-            if (reason == null) {
-                publisher.close();
+        for (Subscription it : all) {
+            if (reason != null) {
+                it.publisher.closeExceptionally(reason);
+            } else if (it.backlog.isEmpty()) {
+                it.publisher.close();
             } else {
-                publisher.closeExceptionally(reason);
+                it.publisher.closeExceptionally(
+                        new CancellationException("the member was closed before all its results were delivered"));
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 
 /**
  * A user's text file, within limits. {@link EncodedText} finds its encoding. A
@@ -49,9 +50,17 @@ public final class TextFile {
 
     /** The whole text of a file of at most this many bytes, without a byte order mark. */
     public static String read(Path file, int maxBytes) {
+        return read(file, maxBytes, UnaryOperator.identity());
+    }
+
+    /** The same in Unicode or Windows-1252, for a file whose paths and secrets must not depend on a guess. */
+    public static String readWestern(Path file, int maxBytes) {
+        return read(file, maxBytes, EncodedText::inWesternCodePage);
+    }
+
+    private static String read(Path file, int maxBytes, UnaryOperator<EncodedText> encoding) {
         try {
-            return open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes))
-                    .text
+            return encoding.apply(open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes)).text)
                     .whole();
         } catch (IOException e) {
             throw unreadable(file.toString(), e);

@@ -4,11 +4,13 @@ import akka.stream.BufferOverflowException;
 import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NodeMachine;
+import dev.earshot.runtime.node.ResultBacklog;
 import dev.earshot.runtime.wire.InstanceSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The streams that read a member's decisions, each with a bounded backlog. One start of the member hands this object to
@@ -24,6 +26,10 @@ final class DecisionStreams<O> {
         /** The retained decisions with which a stream starts enlarge its buffer. */
         int retained;
 
+        /** The retained decisions that it has yet to get; null once it has all. */
+        @Nullable
+        ResultBacklog old;
+
         Reader(DecisionSubscription<?, O> stream) {
             this.stream = stream;
             this.served = InstanceSet.exact(1, stream.first().orElse(1) - 1);
@@ -37,12 +43,11 @@ final class DecisionStreams<O> {
             return stream.first().isPresent();
         }
 
-        boolean lacks(Decision<?> decision) {
-            return !served.contains(decision.instance(), decision.instance());
-        }
-
         void offer(Decision<O> decision) {
             stream.offer(decision);
+            if (old != null) {
+                old.skip(0, decision.instance());
+            }
             if (outlivesRestarts()) {
                 served.add(decision.instance(), decision.instance());
             }
@@ -73,7 +78,7 @@ final class DecisionStreams<O> {
     DecisionStreams(String member, int buffer, int results, int mostOpen) {
         this.member = member;
         this.buffer = buffer;
-        this.retainedBuffer = Math.min(buffer, (results + 1) / 2);
+        this.retainedBuffer = Math.min(buffer, results - results / 2);
         this.limit = 2 * buffer + mostOpen;
     }
 
@@ -86,14 +91,15 @@ final class DecisionStreams<O> {
     /** Starts new streams, and fails those that have a gap. All results of the machine must be durable. */
     void catchUp(NodeMachine<?> machine) {
         InstanceHistory history = machine.history().orElse(null);
-        if (history == null || (history.revision() == checked && waiting.isEmpty())) {
+        if (history == null || (history.revision() == checked && waiting.isEmpty() && !hasBacklog())) {
             return;
         }
         dropEnded();
         if (restarted) {
             restarted = false;
-            readers.removeIf(reader -> !lacking(reader, machine).stream().allMatch(it -> deliver(it, reader)));
+            readers.forEach(reader -> reader.old = new ResultBacklog(machine, reader.served));
         }
+        readers.forEach(this::offerRetained);
         // an interrupted stream is checked only once, so it waits until it is known what is lost
         if (interrupted == 0 || !history.isLearning()) {
             waiting.forEach(stream -> start(new Reader<>(stream), machine, history));
@@ -102,21 +108,28 @@ final class DecisionStreams<O> {
         if (readers.stream().anyMatch(Reader::outlivesRestarts)) {
             machine.learnMissedResults();
         }
-        readers.removeIf(reader -> reader.outlivesRestarts() && failIfLost(reader, history));
+        readers.removeIf(reader -> reader.outlivesRestarts() && reader.old == null && failIfLost(reader, history));
         checked = history.revision();
     }
 
-    private List<Decision<O>> lacking(Reader<O> reader, NodeMachine<?> machine) {
-        return machine.results().stream()
-                .filter(reader::lacks)
-                .map(it -> decision(it.instance(), it.value()))
-                .toList();
+    /** Whether some stream has yet to get retained decisions. */
+    boolean hasBacklog() {
+        return !readers.isEmpty() && readers.stream().anyMatch(reader -> reader.old != null);
+    }
+
+    private void offerRetained(Reader<O> reader) {
+        ResultBacklog old = reader.old;
+        if (old != null) {
+            int before = reader.stream.queue().size();
+            old.deliver(reader.stream.queue()::size, it -> reader.offer(decision(it.instance(), it.value())));
+            reader.retained = Math.max(reader.retained, reader.stream.queue().size() - before);
+            reader.old = old.isEmpty() ? null : old;
+        }
     }
 
     private void start(Reader<O> reader, NodeMachine<?> machine, InstanceHistory history) {
-        List<Decision<O>> retained = lacking(reader, machine);
-        retained.forEach(reader::offer);
-        reader.retained = retained.size();
+        reader.old = new ResultBacklog(machine, reader.served);
+        offerRetained(reader);
         if (!reader.outlivesRestarts() && interrupted > 0) {
             InstanceSet lost = history.lostOf(InstanceSet.exact(firstMissed, Long.MAX_VALUE));
             firstMissed = --interrupted == 0 ? Long.MAX_VALUE : firstMissed;

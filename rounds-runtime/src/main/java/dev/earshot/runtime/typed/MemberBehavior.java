@@ -1,5 +1,6 @@
 package dev.earshot.runtime.typed;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
@@ -96,6 +97,20 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         public Read(long instance, ActorRef<StatusReply<Optional<Decision<O>>>> replyTo) {
             this.instance = instance;
             this.replyTo = Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
+
+    /**
+     * Gives up this member's decisions of the instances from 1 to the last, also those that are still to be decided. The
+     * numbers stay used. Numbers above the highest that this member has used are not affected, nor are the other members.
+     *
+     * @param replyTo is answered once that is in the journal
+     * @since 0.10.0
+     */
+    public record Forget<I, O>(long last, ActorRef<StatusReply<Done>> replyTo) implements Command<I, O> {
+        /** Rejects a missing {@code replyTo}. */
+        public Forget {
+            Objects.requireNonNull(replyTo, "replyTo");
         }
     }
 
@@ -223,7 +238,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The decisions of a member: first those that it retains, then each new one. They are not ordered by instance, and
+     * The decisions of a member: those that it retains, and each new one. They are not ordered by instance, and
      * instances in which it took no part may be missing. The stream fails when the member stops or restarts, after
      * it has delivered its backlog. If the member forgets a decision before the stream is run again, that run fails with
      * a {@link DecisionGapException}. {@link #decisionsFrom} goes on across restarts.

@@ -21,6 +21,8 @@ final class MemberMailbox extends RejectingMailbox {
             propose.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof MemberBehavior.Read<?, ?> read) {
             read.replyTo.tell(StatusReply.error(error));
+        } else if (message instanceof MemberBehavior.Forget<?, ?> forget) {
+            forget.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof MemberBehavior.GetStatus<?, ?> question) {
             question.replyTo().tell(StatusReply.error(error));
         } else if (message instanceof DecisionSubscription<?, ?> stream) {

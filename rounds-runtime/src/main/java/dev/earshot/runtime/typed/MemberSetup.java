@@ -11,6 +11,7 @@ import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.node.ReadQuorum;
@@ -19,6 +20,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +68,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
                 false,
                 rounds,
                 count(config, "most-instances"),
-                count(config, "results"),
+                config.getString("results").equals("all") ? ResultStore.ALL : count(config, "results"),
                 NodeSettings.INTAKE,
                 JournalFile.FILE_BYTES,
                 joining,
@@ -79,6 +81,10 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         } catch (IllegalArgumentException e) {
             throw bad(config, "timeout", UnknownFormException.explain(e, Policies.TIMEOUTS));
         }
+    }
+
+    boolean hasJournal(Config config) {
+        return disk != null || !config.getString("journal").equals("none");
     }
 
     @Nullable
@@ -94,7 +100,19 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
             return null;
         }
         checkTypes(true);
-        return new FileDisk(Path.of(folder, group, "p" + self));
+        return new FileDisk(folderOfGroup(folder).resolve("p" + self));
+    }
+
+    /** With a relative path, a start in another directory would find no journals, and the group would forget all. */
+    private Path folderOfGroup(String setting) {
+        Path folder = Path.of(setting, group);
+        if (!folder.isAbsolute() && !Files.isDirectory(folder)) {
+            throw new RefusedException(name() + " finds no journals in " + folder.toAbsolutePath()
+                    + ", and makes none in a folder that depends on the working directory; set earshot.member.journal"
+                    + " to an absolute path: that of its journals if it has run before, or else one such as"
+                    + " \"/var/lib/earshot\"; in a test, use disk(MemoryDisk::new)");
+        }
+        return folder;
     }
 
     /** The nodes to which members announce themselves. */

@@ -22,8 +22,10 @@ import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
+import dev.earshot.runtime.node.ResultBacklog;
 import dev.earshot.runtime.node.Unanswered;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
+import dev.earshot.runtime.typed.MemberBehavior.Forget;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
 import dev.earshot.runtime.typed.MemberBehavior.Propose;
 import dev.earshot.runtime.typed.MemberBehavior.Read;
@@ -109,7 +111,10 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         this.setup = setup;
         this.mostOpen = 3 * settings.mostInstances();
         var fresh = new DecisionStreams<O>(
-                setup.name(), MemberSetup.count(config, "stream-buffer"), settings.results(), mostOpen);
+                setup.name(),
+                MemberSetup.count(config, "stream-buffer"),
+                settings.retained(setup.hasJournal(config)),
+                mostOpen);
         this.blocking =
                 system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
         this.processes = system.registerExtension(MemberActorRegistry.ID);
@@ -318,7 +323,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         } else {
             leaving.forEach(Runnable::run);
             emit();
-            waker.wakeAt(next);
+            waker.wakeAt(streams.hasBacklog() ? Math.min(next, now() + ResultBacklog.POLL_NANOS) : next);
         }
     }
 
@@ -413,6 +418,8 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
                 propose(propose);
             } else if (command instanceof Read<I, O> read) {
                 read(read);
+            } else if (command instanceof Forget<I, O> forget) {
+                forget(forget);
             } else if (command instanceof GetStatus<I, O> question) {
                 unanswered.remove(this);
                 answer(question);
@@ -446,6 +453,22 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
             opened.join()
                     .machine()
                     .read(0, read.instance, state -> whenDurable(() -> read.replyTo.tell(found(read.instance, state))));
+        }
+
+        private void forget(Forget<I, O> forget) {
+            try {
+                opened.join().wire().requireInstance("forget", 0, forget.last());
+            } catch (IllegalArgumentException e) {
+                unanswered.remove(this);
+                MemberMailbox.fail(forget, e);
+                return;
+            }
+            opened.join()
+                    .machine()
+                    .giveUp(
+                            0,
+                            forget.last(),
+                            () -> whenDurable(() -> forget.replyTo().tell(StatusReply.ack())));
         }
 
         private StatusReply<Optional<Decision<O>>> found(long instance, InstanceState state) {

@@ -2,6 +2,7 @@ package dev.earshot.runtime.typed;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +13,8 @@ import java.util.Optional;
  * driver must hold back all output until {@link #flush} has returned. For one thread at a time.
  */
 final class WriteBehindDisk implements Disk {
-    private interface Write {
-        void perform() throws IOException;
-    }
-
     private final Disk disk;
-    private final List<Write> writes = new ArrayList<>();
+    private final List<StorageVolume.Access> writes = new ArrayList<>();
 
     WriteBehindDisk(Disk disk) {
         this.disk = disk;
@@ -38,6 +35,21 @@ final class WriteBehindDisk implements Disk {
         writes.add(() -> disk.replace(sectors, size));
     }
 
+    @Override
+    public boolean acceptsLoss() {
+        return disk.acceptsLoss();
+    }
+
+    @Override
+    public Optional<StorageVolume> folder() {
+        return disk.folder();
+    }
+
+    @Override
+    public void perform(StorageVolume.Access change) {
+        writes.add(() -> disk.perform(change));
+    }
+
     boolean isDirty() {
         return !writes.isEmpty();
     }
@@ -45,8 +57,8 @@ final class WriteBehindDisk implements Disk {
     /** Performs the writes in order. A sync that has failed is never tried again. */
     void flush() {
         try {
-            for (Write write : writes) {
-                write.perform();
+            for (StorageVolume.Access write : writes) {
+                write.run();
             }
         } catch (IOException e) {
             throw new RefusedException(

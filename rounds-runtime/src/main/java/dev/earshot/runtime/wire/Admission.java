@@ -39,7 +39,14 @@ public final class Admission {
             boolean first,
             RandomGenerator random,
             Consumer<String> notices) {
-        this.links = new PeerAdmission(n, self, identity, null, Wire.VERSION, kept, null, 0, first, random, notices);
+        this.links = new PeerAdmission(
+                n, self, identity, null, Wire.VERSION, kept, null, 0, first, lossIsAccepted(), random, notices);
+    }
+
+    private static JournalStanding lossIsAccepted() {
+        JournalStanding standing = new JournalStanding(false, 0);
+        standing.vouch();
+        return standing;
     }
 
     /** Whether it may take part in instances. */

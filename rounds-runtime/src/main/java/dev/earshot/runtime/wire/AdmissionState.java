@@ -18,12 +18,18 @@ import org.jspecify.annotations.NullMarked;
  * @param starts the last point of each start that it retains; the position of the last start is that of the journal
  * @param wentBack how a peer showed that this journal went back; empty if none has
  * @param peers p0, p1, …, itself included
+ * @param place of the folder in which the journal was last confirmed; 0 if that is not known
  * @hidden
  */
 @Internal
 @NullMarked
 public record AdmissionState(
-        long incarnation, InstanceSet barred, List<JournalSyncMark> starts, String wentBack, List<Peer> peers) {
+        long incarnation,
+        InstanceSet barred,
+        List<JournalSyncMark> starts,
+        String wentBack,
+        List<Peer> peers,
+        long place) {
     /**
      * What a member stores of one peer.
      *
@@ -32,11 +38,17 @@ public record AdmissionState(
      * @param retired the earlier incarnations
      * @param mark how far the peer's journal had come
      * @param confirmedIn the last own start in which it confirmed what the peer remembers of it
+     * @param isReplacement whether an earlier incarnation may have run
      * @hidden
      */
     @Internal
     public record Peer(
-            long incarnation, InstanceSet demanded, List<Long> retired, JournalSyncMark mark, long confirmedIn) {}
+            long incarnation,
+            InstanceSet demanded,
+            List<Long> retired,
+            JournalSyncMark mark,
+            long confirmedIn,
+            boolean isReplacement) {}
 
     private record Known(long incarnation, long floor, List<Long> retired) {}
 
@@ -58,9 +70,14 @@ public record AdmissionState(
         if (in.remaining() == 0) {
             for (Known it : first.peers()) {
                 peers.add(new Peer(
-                        it.incarnation(), InstanceSet.upTo(it.floor()), it.retired(), JournalSyncMark.NONE, 0));
+                        it.incarnation(),
+                        InstanceSet.upTo(it.floor()),
+                        it.retired(),
+                        JournalSyncMark.NONE,
+                        0,
+                        !it.retired().isEmpty()));
             }
-            return new AdmissionState(first.incarnation(), InstanceSet.upTo(first.floor()), starts, "", peers);
+            return new AdmissionState(first.incarnation(), InstanceSet.upTo(first.floor()), starts, "", peers, 0);
         }
         InstanceSet barred = InstanceSet.read(in);
         String wentBack = TEXT.read(in);
@@ -69,9 +86,20 @@ public record AdmissionState(
         }
         for (Known it : first.peers()) {
             peers.add(new Peer(
-                    it.incarnation(), InstanceSet.read(in), it.retired(), JournalSyncMark.read(in), in.readNumber()));
+                    it.incarnation(),
+                    InstanceSet.read(in),
+                    it.retired(),
+                    JournalSyncMark.read(in),
+                    in.readNumber(),
+                    !it.retired().isEmpty()));
         }
-        return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers);
+        if (in.remaining() == 0) {
+            return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, 0);
+        }
+        long place = in.readNumber();
+        peers.replaceAll(it -> new Peer(
+                it.incarnation(), it.demanded(), it.retired(), it.mark(), it.confirmedIn(), in.readChoice(1) == 1));
+        return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, place);
     }
 
     /** @param whole whether to write more than a member of wire 1 stores */
@@ -90,6 +118,8 @@ public record AdmissionState(
                 peer.mark().write(out);
                 out.writeNumber(peer.confirmedIn());
             }
+            out.writeNumber(place);
+            peers.forEach(it -> out.writeByte(it.isReplacement() ? 1 : 0));
         }
         return out.take();
     }

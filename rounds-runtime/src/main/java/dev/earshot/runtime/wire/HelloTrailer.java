@@ -17,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
  *     receiver has said which that is
  * @param demanded the instances that the accepted incarnation must take no part in
  * @param silent the processes that the sender has not heard for long
+ * @param remembers whether the sender has known an earlier incarnation of the receiver, which may have run
+ * @param isInDoubt whether the sender's own journal is {@linkplain JournalStanding in doubt}
  * @hidden
  */
 @Internal
@@ -29,5 +31,7 @@ public record HelloTrailer(
         JournalSyncMark remembered,
         Optional<JournalSyncMark> confirmed,
         InstanceSet demanded,
-        PidSet silent)
+        PidSet silent,
+        boolean remembers,
+        boolean isInDoubt)
         implements Frame.Extension {}

@@ -21,6 +21,9 @@ final class HelloTrailerFormat {
     private static final int CONFIRMED = 5;
     private static final int DEMANDED = 6;
     private static final int SILENT = 7;
+    private static final int STANDING = 8;
+    private static final int REMEMBERS = 1;
+    private static final int IN_DOUBT = 2;
 
     private static final Codec<PidSet> PROCESSES = Codec.of(PidSet.class);
 
@@ -52,6 +55,15 @@ final class HelloTrailerFormat {
         if (!trailer.silent().isEmpty()) {
             entry(SILENT, it -> PROCESSES.write(trailer.silent(), it), scratch, out);
         }
+        int standing = (trailer.remembers() ? REMEMBERS : 0) | (trailer.isInDoubt() ? IN_DOUBT : 0);
+        if (standing != impliedStanding(trailer.demanded())) {
+            entry(STANDING, it -> it.writeByte(standing), scratch, out);
+        }
+    }
+
+    /** What a hello without that entry says. Instances are demanded only of an incarnation that replaces another. */
+    private static int impliedStanding(InstanceSet demanded) {
+        return demanded.runs() > 0 ? REMEMBERS : 0;
     }
 
     private static void entry(int tag, Consumer<ByteWriter> value, ByteWriter scratch, ByteWriter out) {
@@ -62,7 +74,7 @@ final class HelloTrailerFormat {
 
     /** Reads the rest of the frame. Empty if the sender speaks only wire 1. */
     Optional<HelloTrailer> read(ByteReader in) {
-        byte[][] entries = new byte[SILENT + 1][];
+        byte[][] entries = new byte[STANDING + 1][];
         while (in.remaining() > 0) {
             long tag = in.readNumber(0, Long.MAX_VALUE);
             byte[] value = in.readBytes();
@@ -76,6 +88,9 @@ final class HelloTrailerFormat {
         }
         byte[] identity = required(entries, IDENTITY);
         ByteReader remembered = new ByteReader(required(entries, REMEMBERED));
+        InstanceSet demanded = InstanceSet.read(new ByteReader(required(entries, DEMANDED)));
+        int standing =
+                entries[STANDING] == null ? impliedStanding(demanded) : new ByteReader(entries[STANDING]).readByte();
         return Optional.of(new HelloTrailer(
                 (int) version,
                 Arrays.equals(identity, ownBytes) ? own : Identity.read(identity),
@@ -83,8 +98,10 @@ final class HelloTrailerFormat {
                 remembered.readNumber(),
                 JournalSyncMark.read(remembered),
                 Optional.ofNullable(entries[CONFIRMED]).map(it -> JournalSyncMark.read(new ByteReader(it))),
-                InstanceSet.read(new ByteReader(required(entries, DEMANDED))),
-                entries[SILENT] == null ? PidSet.empty() : PROCESSES.read(new ByteReader(entries[SILENT]))));
+                demanded,
+                entries[SILENT] == null ? PidSet.empty() : PROCESSES.read(new ByteReader(entries[SILENT])),
+                (standing & REMEMBERS) != 0,
+                (standing & IN_DOUBT) != 0));
     }
 
     private static byte[] required(byte[][] entries, int tag) {

@@ -25,6 +25,9 @@ public enum MemberCondition {
     /** Ends the hint about a member that the group does without, but for {@link #CANNOT_LEARN}. */
     public static final String SIDELINED = "; sidelined";
 
+    /** In the hint of a member about itself, this is followed by its question to the operator. */
+    public static final String QUESTION = "; asks: ";
+
     private final long code;
 
     MemberCondition(long code) {

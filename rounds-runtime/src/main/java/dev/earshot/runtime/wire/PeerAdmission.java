@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * other member. When it meets a new one, it retires the old one for good, and names the instances that it has heard of.
  * A new incarnation is admitted when <em>all</em> others have named theirs, since any of them may have counted a vote
  * of the old one. It takes part in none of those. On wire 4 it first asks for their {@linkplain BarCollector exact
- * numbers}.
+ * numbers}. {@link JournalStanding} says when the operator must agree too.
  *
  * <p><b>Who went back.</b> On wire 2 a member also stores a mark of each other one's journal, and listens only to the
  * start that the mark names. It shows the mark in its hellos. A member that has started again confirms that its journal
@@ -59,6 +61,15 @@ public final class PeerAdmission {
         boolean accepted;
 
         boolean helloDue;
+
+        /** Whether an earlier incarnation of the other may have run. */
+        boolean isReplacement;
+
+        /** Whether the other has last said that its journal is in doubt. */
+        boolean isInDoubt;
+
+        /** Whether the other has said the opposite in its present start. A doubt never returns within a start. */
+        boolean isSure;
         /**
          * For a hello that is not believed. It goes to the address of the claimed sender, so a stranger learns nothing.
          */
@@ -83,6 +94,7 @@ public final class PeerAdmission {
 
     private final InstanceBar bar;
     private final BarCollector collector;
+    private final JournalStanding standing;
     private final int highestVersion;
     private PidSet silent = PidSet.empty();
     private String wentBack;
@@ -111,6 +123,7 @@ public final class PeerAdmission {
             @Nullable InstanceBar keptBar,
             long position,
             boolean first,
+            JournalStanding standing,
             RandomGenerator random,
             Consumer<String> notices) {
         this.self = self;
@@ -118,6 +131,7 @@ public final class PeerAdmission {
         this.identity = identity;
         this.highestVersion = highestVersion;
         this.random = random;
+        this.standing = standing;
         this.notices = notices;
         this.links = new Link[n];
         AdmissionState old = kept.length == 0 ? null : AdmissionState.read(kept);
@@ -131,6 +145,7 @@ public final class PeerAdmission {
                 link.incarnation = peer.incarnation();
                 link.demanded = peer.demanded();
                 link.retired = peer.retired();
+                link.isReplacement = peer.isReplacement();
                 link.mark = identity == null ? JournalSyncMark.NONE : peer.mark();
                 confirmedIn.set(q, peer.confirmedIn());
             }
@@ -148,9 +163,38 @@ public final class PeerAdmission {
         this.wentBack = old == null ? "" : old.wentBack();
         this.admitted = old != null || first || n == 1;
         this.unkept = true;
+        if (!admitted) {
+            standing.missing();
+        } else if (old != null) {
+            standing.stored(old.place());
+        }
     }
 
-    /** Whether it may take part in instances. */
+    /** What keeps it from taking part in instances. */
+    public JournalStanding.Doubt doubt() {
+        return standing.doubt();
+    }
+
+    /** The peers whose journals are in doubt, as they have last said. */
+    public PidSet peersInDoubt() {
+        return PidSet.of(IntStream.range(0, links.length)
+                .filter(q -> links[q].isInDoubt)
+                .mapToObj(Pid::of)
+                .toArray(Pid[]::new));
+    }
+
+    /** Whether the process has last said that its journal is in doubt. */
+    public boolean isInDoubt(int process) {
+        return process == self ? doubt() != JournalStanding.Doubt.NONE : links[process].isInDoubt;
+    }
+
+    /** The operator accepts the loss of the journal, or vouches that the copy is the latest. */
+    public void vouch() {
+        standing.vouch();
+        admitIfComplete();
+    }
+
+    /** Whether it has a journal, or may begin one. */
     public boolean isAdmitted() {
         return admitted;
     }
@@ -276,6 +320,11 @@ public final class PeerAdmission {
         if (more != null) {
             link.version = Math.min(highestVersion, more.version());
         }
+        link.isSure |= more == null || !more.isInDoubt();
+        link.isInDoubt = !link.isSure;
+        if (hello.accepted() == incarnation && (more == null ? hello.floor() > 0 : more.remembers())) {
+            standing.remembered();
+        }
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();
         if (more != null && remembered.id() != lineage.current().id()) {
@@ -347,6 +396,7 @@ public final class PeerAdmission {
                 return false;
             }
             link.mark = journal;
+            link.isSure = false;
             link.accepted = false;
             link.helloDue = true;
             unkept = true;
@@ -363,8 +413,11 @@ public final class PeerAdmission {
         if (link.incarnation != 0) {
             retired.add(link.incarnation);
             notices.accept("meets a new p" + from + ", which has no earlier journal");
+            // while a group is founded, a member that waits for the others may be restarted
+            link.isReplacement |= admitted || link.isSure;
         }
         link.incarnation = other;
+        link.isSure = false;
         link.retired = retired;
         link.demanded = new InstanceSet();
         if (!retired.isEmpty()) {
@@ -389,8 +442,8 @@ public final class PeerAdmission {
         links[from].accepted = true;
         if (!admitted) {
             collector.demand(from, demanded, version(from) >= BarMessage.SINCE);
-            admitIfComplete();
         }
+        admitIfComplete();
     }
 
     /** A linked peer has sent a page of the instances behind its demand. */
@@ -402,7 +455,13 @@ public final class PeerAdmission {
     }
 
     private void admitIfComplete() {
-        admitted = Stream.of(links).allMatch(link -> link.accepted) && collector.isComplete();
+        boolean haveAllAnswered = Stream.of(links).allMatch(link -> link.accepted) && collector.isComplete();
+        boolean arePeersSure = links.length > 1 && peersInDoubt().isEmpty();
+        if (standing.resolve(haveAllAnswered, arePeersSure)) {
+            admitted = true;
+            unkept = true;
+            Stream.of(links).forEach(link -> link.helloDue = true);
+        }
     }
 
     /**
@@ -450,10 +509,11 @@ public final class PeerAdmission {
         List<AdmissionState.Peer> peers = new ArrayList<>();
         for (int q = 0; q < links.length; q++) {
             Link it = links[q];
-            peers.add(
-                    new AdmissionState.Peer(it.incarnation, it.demanded, it.retired, it.mark, lineage.confirmedIn(q)));
+            peers.add(new AdmissionState.Peer(
+                    it.incarnation, it.demanded, it.retired, it.mark, lineage.confirmedIn(q), it.isReplacement));
         }
-        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers).bytes(identity != null);
+        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers, standing.confirmedAt())
+                .bytes(identity != null);
     }
 
     /**
@@ -517,6 +577,8 @@ public final class PeerAdmission {
                                 link.mark,
                                 link.confirmed,
                                 link.demanded,
-                                silent)));
+                                silent,
+                                link.isReplacement,
+                                isInDoubt(self))));
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.runtime.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.journal.LossAcceptingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
@@ -140,7 +141,8 @@ final class MixedGroup {
         member.build = build;
         NodeSettings settings = new NodeSettings(
                 p, false, RoundPolicy.timeout(Duration.ofMillis(30)), 4096, 4096, NodeSettings.INTAKE, 1 << 16, null);
-        member.machine = new NodeMachine<>(build.blueprint(), settings, member.disk, random.split(), member, null);
+        member.machine = new NodeMachine<>(
+                build.blueprint(), settings, new LossAcceptingDisk(member.disk), random.split(), member, null);
         Map<Long, Object> before = Map.copyOf(member.told);
         member.machine.start();
         member.machine.finish();

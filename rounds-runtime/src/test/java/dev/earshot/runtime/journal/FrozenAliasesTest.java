@@ -58,12 +58,16 @@ class FrozenAliasesTest {
     private static final Protocol<Sharing> SHARING = Protocol.of(Sharing::new);
 
     static JournalFile<Sharing> open(Disk disk) {
+        return open(disk, 100);
+    }
+
+    static JournalFile<Sharing> open(Disk disk, int results) {
         return new JournalFile<>(
                 disk,
                 Identity.of("g", 3, 1, SHARING, Integer.class),
                 ProcessContext.of(SHARING, 3, Pid.of(1), RoundPolicy.timeout(Duration.ofSeconds(1))),
                 JournalCodecs.of(SHARING, Integer.class),
-                100,
+                results,
                 32 << 10);
     }
 

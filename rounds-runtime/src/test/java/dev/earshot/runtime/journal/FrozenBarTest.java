@@ -6,6 +6,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.wire.InstanceBar;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,12 @@ class FrozenBarTest {
         for (int start = 0; start < 2; start++) {
             JournalFile<?> journal = FrozenAliasesTest.open(disk);
 
-            assertThat(disk.read().orElseThrow()[24]).isEqualTo((byte) 4);
+            assertThat(disk.read().orElseThrow()[24]).isEqualTo((byte) (start == 0 ? 4 : 5));
             assertThat(InstanceBar.read(new ByteReader(journal.bar()), 1).of(0)).hasToString("up to 1, 5, 9");
             assertThat(journal.recovered(0).results()).isEqualTo(Map.of(5L, 50, 9L, 90));
             assertThat(journal.recovered(0).live()).containsOnlyKeys(1L);
-            assertThat(journal.remarks()).isEmpty();
+            assertThat(journal.remarks())
+                    .isEqualTo(start == 0 ? List.of("has migrated its journal from format 4 to 5") : List.of());
             journal.keep();
         }
     }

@@ -47,7 +47,9 @@ class SectorLogTest {
 
     private static void append(SectorLog log, String record) throws IOException {
         byte[] bytes = record.getBytes(US_ASCII);
-        log.append(bytes, () -> bytes);
+        if (!log.append(bytes)) {
+            log.replace(bytes, 0);
+        }
     }
 
     private static List<String> read(byte[] file) {

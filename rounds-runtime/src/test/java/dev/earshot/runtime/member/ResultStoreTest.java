@@ -18,9 +18,7 @@ class ResultStoreTest {
     }
 
     private List<Long> oldestFirst() {
-        return store.newest(store.size()).stream()
-                .map(ResultStore.Stored::number)
-                .toList();
+        return store.recent().stream().map(ResultStore.Stored::number).toList();
     }
 
     @Test

@@ -227,6 +227,7 @@ class MemberTest {
         String decided = decide(2, "first");
         stopAll();
         Files.delete(folder.resolve("journal/p0/journal"));
+        Files.createFile(folder.resolve("journal/p0/.accept-loss"));
 
         start(0, 2);
         // they meet before p2 hears of instance 2, so only p1 can name the right floor
@@ -418,7 +419,7 @@ class MemberTest {
         start(0);
         assertThatThrownBy(() -> start(1, builder(1).values(Long.class)))
                 .hasMessageContainingAll("p0 at ", "does not fit: the value type is `Long` here and `String` there");
-        assertThat(folder.resolve("journal")).doesNotExist();
+        assertThat(folder.resolve("journal/p1")).doesNotExist();
         start(1, 2);
         decide(1, "a");
         stopAll();

@@ -45,10 +45,6 @@ class ReplacedDiskTest {
                 .anyMatch(kind::isInstance);
     }
 
-    private int formatAt(int p) {
-        return group.backup(p)[24];
-    }
-
     @Tag("medium")
     @Test
     void when_each_disk_is_replaced_booked_seats_keep_their_holders_and_free_ones_can_be_booked() {
@@ -272,9 +268,6 @@ class ReplacedDiskTest {
         assertThat(group.notices)
                 .contains("p0 learns no results of the instances that it skips, since ToyCounting does not accept"
                         + " a result from a single peer");
-        assertThat(formatAt(0))
-                .as("a bar that the note implies needs no new format")
-                .isEqualTo(2);
     }
 
     @Test
@@ -286,11 +279,11 @@ class ReplacedDiskTest {
         replaceDisk(0);
         awaitReady(0);
         assertThat(group.get(0).results()).hasSize(2);
-        assertThat(formatAt(0)).isEqualTo(2);
         group.start(1, 2);
         replaceDisk(1);
 
         assertThat(group.get(1).isBarred(1, 2)).isTrue();
-        assertThat(formatAt(1)).isEqualTo(4);
+        group.start(1);
+        assertThat(group.get(1).isBarred(1, 2)).isTrue();
     }
 }

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.LossAcceptingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.InstanceSet;
@@ -85,8 +86,8 @@ final class ScriptedGroup {
         for (int p : processes) {
             NodeSettings settings =
                     new NodeSettings(p, false, policy, mostInstances, results, 1 << 20, 1 << 15, joining, sharesInputs);
-            NodeMachine<?> machine =
-                    new NodeMachine<>(blueprint.speaking(version), settings, disks[p], random, ports(p), null);
+            NodeMachine<?> machine = new NodeMachine<>(
+                    blueprint.speaking(version), settings, new LossAcceptingDisk(disks[p]), random, ports(p), null);
             machine.start();
             up.put(p, machine);
             due[p] = now;

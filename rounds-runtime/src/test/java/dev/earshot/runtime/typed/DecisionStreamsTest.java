@@ -64,6 +64,11 @@ class DecisionStreamsTest {
         }
 
         @Override
+        public boolean acceptsLoss() {
+            return true;
+        }
+
+        @Override
         public void close() {}
     }
 

@@ -13,6 +13,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,7 +73,9 @@ class FrozenWireTest {
                 new JournalSyncMark(1, 21, 30),
                 Optional.of(new JournalSyncMark(3, 23, 60)),
                 demanded(),
-                PidSet.of(Pid.of(2)));
+                PidSet.of(Pid.of(2)),
+                true,
+                false);
 
         assertThat(parts(1, "hello")).containsExactly(HELLO);
         assertThat(parts(2, "hello")).containsExactly(HELLO, trailer);
@@ -218,12 +221,18 @@ class FrozenWireTest {
                 demanded(),
                 List.of(new JournalSyncMark(3, 23, 60), new JournalSyncMark(4, -5, 70)),
                 "",
-                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new JournalSyncMark(1, 21, 30), 4)));
+                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new JournalSyncMark(1, 21, 30), 4, true)),
+                0);
 
         assertThat(first.peers().get(1))
-                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), JournalSyncMark.NONE, 0));
+                .isEqualTo(new AdmissionState.Peer(
+                        13, InstanceSet.upTo(500), List.of(11L), JournalSyncMark.NONE, 0, true));
         assertThat(first.bytes(false)).isEqualTo(frozen(1, "admission"));
         assertThat(AdmissionState.read(frozen(2, "admission"))).isEqualTo(second);
-        assertThat(second.bytes(true)).isEqualTo(frozen(2, "admission"));
+        assertThat(second.bytes(true))
+                .isEqualTo(ByteBuffer.allocate(frozen(2, "admission").length + 2)
+                        .put(frozen(2, "admission"))
+                        .put(new byte[] {0, 1})
+                        .array());
     }
 }

@@ -85,7 +85,16 @@ class WireTest {
         frames.add(frame(List.of(
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
                 new HelloTrailer(
-                        2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
+                        2,
+                        wire.own(),
+                        mark,
+                        2,
+                        mark,
+                        Optional.of(mark),
+                        InstanceSet.upTo(3),
+                        PidSet.all(2),
+                        false,
+                        true))));
         InstanceBar heard = new InstanceBar();
         heard.add(1, InstanceSet.upTo(3));
         frames.add(frame(List.of(

@@ -40,6 +40,11 @@ enum Algorithm {
         return n > (this == ONE_THIRD_RULE ? 3 : 2);
     }
 
+    /** Ask for a blueprint first. */
+    boolean claimsMajority() {
+        return protocol.spec().claimsMajority();
+    }
+
     GroupDefinition<?> blueprint(int n, int groups, Class<?> values) {
         if (protocol == null) {
             protocol = Catalog.find(title).orElseThrow().load(3, Map.of());

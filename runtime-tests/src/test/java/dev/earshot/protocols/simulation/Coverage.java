@@ -60,7 +60,13 @@ final class Coverage {
         RESULT_IN_LATER_GROUP,
         OLD_PROPOSAL_DECIDED_IN_CALM,
         NEW_PROPOSAL_DECIDED_IN_CALM,
-        DECIDED_WITHOUT_A_MEMBER
+        DECIDED_WITHOUT_A_MEMBER,
+        LOSS_ACCEPTED,
+        READ_OF_ARCHIVE,
+        INTERRUPTED_ARCHIVE,
+        MOVED_FOLDER,
+        GIVEN_UP_RESULTS,
+        UNRESOLVED_ACCIDENT
     }
 
     private final long[] faults = new long[Fault.values().length];

@@ -13,9 +13,14 @@ import java.util.Map;
  *
  * @param oldWire what members speak before their upgrade
  * @param sharing whether members share their inputs
+ * @param keepsAll whether members have a folder, and keep all results
  */
-record Deployment(int oldWire, boolean sharing, Trust trust) {
+record Deployment(int oldWire, boolean sharing, Trust trust, boolean keepsAll) {
     static final Deployment USUAL = new Deployment(1, false, Trust.ONE_WORD);
+
+    Deployment(int oldWire, boolean sharing, Trust trust) {
+        this(oldWire, sharing, trust, false);
+    }
 
     /** Whose word a member may take for a result. With the last two, the algorithm is OneThirdRule with other claims. */
     enum Trust {
@@ -27,6 +32,10 @@ record Deployment(int oldWire, boolean sharing, Trust trust) {
     private record Key(Trust trust, int n, int groups) {}
 
     private static final Map<Key, GroupDefinition<?>> BLUEPRINTS = new HashMap<>();
+
+    boolean claimsMajority(Scenario scenario) {
+        return trust == Trust.ONE_WORD && scenario.algorithm().claimsMajority();
+    }
 
     GroupDefinition<?> blueprint(Scenario scenario) {
         if (trust == Trust.ONE_WORD) {

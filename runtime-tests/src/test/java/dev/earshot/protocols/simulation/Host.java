@@ -4,6 +4,7 @@ import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.Network.Packet;
 import dev.earshot.protocols.simulation.Violation.Check;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
@@ -36,6 +37,7 @@ final class Host implements NodePorts {
     private MemberStatus status;
 
     private boolean upgraded;
+    private boolean isCompared;
     private int starts;
     private int version;
     /** In this turn. */
@@ -94,7 +96,7 @@ final class Host implements NodePorts {
                 first,
                 scenario.policy(),
                 scenario.mostInstances(),
-                Scenario.RESULTS,
+                world.deployment.keepsAll() ? ResultStore.ALL : Scenario.RESULTS,
                 scenario.intakeBytes(),
                 scenario.fileBytes(),
                 scenario.joining() ? world.clients::joiningInput : null,
@@ -116,8 +118,8 @@ final class Host implements NodePorts {
             machine = new NodeMachine<>(
                     blueprint, settings, scenario.journals() ? disk : null, world.dice.split(), this, null);
             machine.start();
+            isCompared = false;
             turn();
-            world.safety.restarted(index, machine.results(), status);
         });
     }
 
@@ -163,6 +165,11 @@ final class Host implements NodePorts {
         }
     }
 
+    void giveUp(int group, long last) {
+        reads.add(it -> it.giveUp(group, last, () -> {}));
+        turnAt(world.agenda.now());
+    }
+
     private void turnAt(long time) {
         long due = Math.max(Math.max(time, world.agenda.now()), Math.max(clock, pausedUntil));
         if (due < nextTurn) {
@@ -205,6 +212,11 @@ final class Host implements NodePorts {
         unread.clear();
         world.safety.turned(index, status, outcomes, machine.held());
         world.operator.turned(this);
+        if (!isCompared && status.admitted()) {
+            // a copy reports the results of its live instances only once it is confirmed
+            isCompared = true;
+            world.safety.restarted(index, machine.results(), status);
+        }
         turnAt(next);
     }
 
@@ -288,6 +300,9 @@ final class Host implements NodePorts {
     @Override
     public void notice(String line) {
         world.transcript.say(() -> "notice: " + line);
+        if (line.contains("waits for its operator")) {
+            world.operator.asked(this, line);
+        }
     }
 
     @Override

@@ -30,6 +30,9 @@ final class Operator {
         Condition condition = Condition.SOUND;
         /** Whether its incarnation was seen to be admitted. */
         boolean admitted;
+
+        /** Whether it replaces a lost one while all others are sound. */
+        boolean replacesAlone;
         /** The sound journal, while a stale one is in its place. */
         Image setAside;
         /** A lost journal that all peers will have retired. */
@@ -40,6 +43,7 @@ final class Operator {
     private final List<Journal> journals = new ArrayList<>();
     private boolean calm;
     private boolean finished;
+    private boolean isAway;
     private long lastStart;
     private long lastNewIncarnation = -1;
 
@@ -151,6 +155,7 @@ final class Operator {
     private void discardJournal(Host host) {
         Journal old = journals.get(host.index);
         Journal fresh = new Journal();
+        fresh.replacesAlone = journals.stream().allMatch(it -> it.admitted && it.condition == Condition.SOUND);
         boolean metByAll = Integer.bitCount(world.witnesses.whoHasMet(host.index)) == world.n - 1;
         fresh.lost = metByAll && !old.backups.isEmpty()
                 ? world.dice.among(old.backups).image()
@@ -222,6 +227,27 @@ final class Operator {
         startLater(host);
     }
 
+    /** From now on no member gets an answer. */
+    void leave() {
+        isAway = true;
+    }
+
+    /**
+     * A member waits for the operator. The answer is harmless, since all simulated algorithms decide by majority, and no
+     * second journal is lost before the operator leaves.
+     */
+    void asked(Host host, String question) {
+        Journal journal = journals.get(host.index);
+        if (isAway) {
+            return;
+        }
+        if ((journal.replacesAlone || journal.admitted) && world.deployment.claimsMajority(world.scenario)) {
+            world.safety.fail(Check.LINKING, "without need, " + question);
+        }
+        world.count(Path.LOSS_ACCEPTED);
+        host.disk.acceptLoss();
+    }
+
     void written(Host host) {
         Journal journal = journals.get(host.index);
         if (journal.condition == Condition.DAMAGED) {
@@ -248,6 +274,9 @@ final class Operator {
     /** @param opened whether the member could read its journal */
     void refused(Host host, RefusedException refusal, boolean opened) {
         Journal journal = journals.get(host.index);
+        if (isAway) {
+            return;
+        }
         if (host.disk.takeFailure()) {
             world.count(Path.STOPPED_BY_DISK);
             crashed(host);

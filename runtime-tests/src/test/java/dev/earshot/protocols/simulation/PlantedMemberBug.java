@@ -66,6 +66,20 @@ enum PlantedMemberBug {
     FETCHED_RESULTS_ARE_THE_NEWEST(
             "member/ResultStore", "dateOfFetched", returns(Long.MAX_VALUE), Check.EVICTION, Story.EVICTED_RESULTS),
 
+    // the archive
+    ARCHIVE_IS_NOT_SYNCED(
+            "journal/StagedFile", "apply", skipsCall("force"), Check.SOUND_MEMBER_STOPPED, Story.KEPT_RESULTS),
+    LOGGED_WRITES_ARE_NOT_TAKEN_UP(
+            "journal/StagedFile", "resume", callGives("readLength", 0), Check.SOUND_MEMBER_STOPPED, Story.KEPT_RESULTS),
+    OLD_RESULTS_ARE_DROPPED(
+            "member/ResultStore", "archiveOlderHalf", skipsCall("add"), Check.DURABILITY, Story.KEPT_RESULTS),
+    // a journal in doubt
+    TWO_JOURNALS_MAY_BE_IN_DOUBT(
+            "wire/JournalStanding", "canPeersResolve", returns(true), Check.AGREEMENT, Story.KEPT_RESULTS),
+    LOSS_IS_NOT_NOTICED("wire/JournalStanding", "remembered", returns(null), Check.AGREEMENT, Story.KEPT_RESULTS),
+    COPY_IS_NOT_NOTICED("wire/JournalStanding", "stored", returns(null), Check.AGREEMENT, Story.KEPT_RESULTS),
+    PEERS_RESOLVE_NO_DOUBT(
+            "wire/JournalStanding", "canPeersResolve", returns(false), Check.PROGRESS, Story.KEPT_RESULTS),
     // a journal that went back
     ANY_JOURNAL_IS_CONFIRMED(
             "wire/JournalSyncMark", "covers", returns(true), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),

@@ -27,6 +27,7 @@ final class SafetyOracle {
 
     private final World world;
     private final Map<Name, History> histories = new LinkedHashMap<>();
+    private final Map<Integer, Long> givenUp = new LinkedHashMap<>();
     private boolean suspended;
     private Check only;
     private long lastExhausted = -1;
@@ -73,8 +74,16 @@ final class SafetyOracle {
         history(group, instance).inputs.add(input);
     }
 
-    /** Whether the group has more instances than a member retains results of. */
-    private boolean mayBeEvicted(Name name) {
+    /** Some member gives up the results up to this instance. */
+    void gaveUp(int group, long last) {
+        givenUp.merge(group, last, Math::max);
+    }
+
+    /** Whether the result was given up, or the group has more instances than a member retains results of. */
+    boolean mayBeEvicted(Name name) {
+        if (world.deployment.keepsAll()) {
+            return name.number() <= givenUp.getOrDefault(name.group(), 0L);
+        }
         return histories.size() > Scenario.RESULTS
                 && histories.keySet().stream()
                                 .filter(it -> it.group() == name.group())

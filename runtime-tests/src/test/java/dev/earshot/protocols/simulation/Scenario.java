@@ -109,6 +109,26 @@ record Scenario(
         return RoundPolicy.of(timeouts).withClosing(dice.oneIn(6) ? Closing.ALL : Closing.ENOUGH);
     }
 
+    Scenario storing(Class<?> type, int bytesOfFile) {
+        return new Scenario(
+                algorithm,
+                n,
+                groups,
+                type,
+                policy,
+                mostInstances,
+                intakeBytes,
+                bytesOfFile,
+                journals,
+                firstStart,
+                joining,
+                upgrading,
+                latency,
+                syncNanos,
+                steps,
+                faults);
+    }
+
     boolean isLong() {
         return steps > MOST_STEPS_OF_A_SHORT_RUN;
     }

@@ -2,8 +2,10 @@ package dev.earshot.protocols.simulation;
 
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,7 +57,11 @@ final class SimulatedDisk implements Disk {
         }
     }
 
+    /** The files of a member's folder. */
+    record Copy(Image journal, Map<String, byte[]> others) {}
+
     private final World world;
+    private final SimulatedFolder folder;
     private final Runnable synced;
     /** Null while there is no file. */
     private Image durable;
@@ -64,14 +70,17 @@ final class SimulatedDisk implements Disk {
 
     private int lastWrite;
     private Fault coming;
+    private Fault comingInFolder;
     private int writesBefore;
     private long fullUntil;
     private boolean failed;
+    private boolean acceptsLoss;
 
     /** @param synced runs after each write that succeeds */
     SimulatedDisk(World world, Runnable synced) {
         this.world = world;
         this.synced = synced;
+        this.folder = new SimulatedFolder(world, this);
     }
 
     /** Lets a power cut or a failed sync hit the write after so many others. */
@@ -80,17 +89,57 @@ final class SimulatedDisk implements Disk {
         writesBefore = writes;
     }
 
+    /** Lets it hit the next sync of another file of the folder. */
+    void armFolder(Fault fault) {
+        comingInFolder = fault;
+    }
+
+    Fault nextFaultInFolder() {
+        Fault fault = comingInFolder == null ? nextFault() : comingInFolder;
+        comingInFolder = null;
+        return fault;
+    }
+
     void fillUntil(long time) {
         fullUntil = time;
     }
 
     void repair() {
         coming = null;
+        comingInFolder = null;
         fullUntil = 0;
     }
 
     void dropCache() {
         cached = durable;
+        folder.dropCache();
+    }
+
+    Copy copy() {
+        return new Copy(cached, folder.files());
+    }
+
+    void copyFrom(Copy copy) {
+        load(copy.journal());
+        folder.copyFrom(copy.others());
+    }
+
+    void acceptLoss() {
+        if (world.deployment.keepsAll()) {
+            folder.touch(".accept-loss");
+        } else {
+            acceptsLoss = true;
+        }
+    }
+
+    @Override
+    public boolean acceptsLoss() {
+        return acceptsLoss;
+    }
+
+    @Override
+    public Optional<StorageVolume> folder() {
+        return world.deployment.keepsAll() ? Optional.of(folder) : Optional.empty();
     }
 
     /** Whether it has reported an error since the last call. */
@@ -104,10 +153,14 @@ final class SimulatedDisk implements Disk {
         return durable;
     }
 
-    /** Puts this file in place; null removes it. */
+    /** Puts this file in place; null removes the whole folder. */
     void load(Image image) {
         durable = image;
         cached = image;
+        if (image == null) {
+            acceptsLoss = false;
+            folder.copyFrom(Map.of());
+        }
     }
 
     boolean hasFile() {
@@ -220,6 +273,11 @@ final class SimulatedDisk implements Disk {
         Fault fault = coming;
         coming = null;
         return fault;
+    }
+
+    /** The failure of a write of another file. */
+    IOException failure(Fault fault) {
+        return failure(fault, cached);
     }
 
     private IOException failure(Fault fault, Image intended) {

@@ -49,7 +49,7 @@ class SimulationTest {
 
         run(LongStream.range(0, SEEDS), coverage);
         run(first(2, it -> hasMainly(Fault.LONG_PARTITION, it)), coverage);
-        run(first(20, it -> hasMainly(Fault.RESTORED_BACKUP, it) && it.n() == 3), coverage);
+        run(first(50, it -> hasMainly(Fault.RESTORED_BACKUP, it) && it.n() == 3), coverage);
         run(
                 first(
                         2,
@@ -57,6 +57,7 @@ class SimulationTest {
                                 && it.mostInstances() == Scenario.RESULTS
                                 && it.groups() == 1),
                 coverage);
+        run(Story.KEPT_RESULTS, LongStream.range(0, STORIES), coverage);
 
         assertThat(coverage.counts())
                 .allSatisfy((name, times) -> assertThat(times).as(name).isPositive())
@@ -101,6 +102,7 @@ class SimulationTest {
         run(Story.REPLACED_DISKS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
         run(Story.LONE_PROPOSALS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
         run(Story.EVICTED_RESULTS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
+        run(Story.KEPT_RESULTS, LongStream.range(STORIES, STORIES + 1_000), new Coverage());
     }
 
     @Test

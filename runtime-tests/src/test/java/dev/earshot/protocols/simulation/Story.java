@@ -11,7 +11,9 @@ enum Story {
     /** Members are full of proposals that too few others have. */
     LONE_PROPOSALS,
     /** Disks are replaced in a group that has more results than it retains. */
-    EVICTED_RESULTS;
+    EVICTED_RESULTS,
+    /** A group keeps all results through power cuts, and then meets an accident that only its operator can resolve. */
+    KEPT_RESULTS;
 
     /** @param reader gets the transcript; null for none */
     World world(long seed, Coverage coverage, Consumer<String> reader) {
@@ -21,6 +23,7 @@ enum Story {
             case REPLACED_DISKS -> ReplacedDisks.world(dice, coverage, reader);
             case LONE_PROPOSALS -> LoneProposals.world(dice, coverage, reader);
             case EVICTED_RESULTS -> EvictedResults.world(dice, coverage, reader);
+            case KEPT_RESULTS -> KeptResults.world(dice, coverage, reader);
         };
     }
 
@@ -31,6 +34,7 @@ enum Story {
             case REPLACED_DISKS -> new ReplacedDisks(world).play();
             case LONE_PROPOSALS -> new LoneProposals(world).play();
             case EVICTED_RESULTS -> new EvictedResults(world).play();
+            case KEPT_RESULTS -> new KeptResults(world).play();
         }
     }
 

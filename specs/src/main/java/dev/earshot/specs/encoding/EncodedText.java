@@ -21,6 +21,8 @@ public final class EncodedText {
         InputStream open() throws IOException;
     }
 
+    private static final String WESTERN = "windows-1252";
+
     private final Source bytes;
     private final Charset charset;
 
@@ -39,9 +41,14 @@ public final class EncodedText {
             try (InputStream in = bytes.open()) {
                 String name = UniversalDetector.detectCharset(in);
                 return new EncodedText(
-                        bytes, Charset.forName(name != null && Charset.isSupported(name) ? name : "windows-1252"));
+                        bytes, Charset.forName(name != null && Charset.isSupported(name) ? name : WESTERN));
             }
         }
+    }
+
+    /** For a format that is defined in Unicode or Windows-1252, whatever other code page the bytes resemble. */
+    public EncodedText inWesternCodePage() {
+        return charset.name().startsWith("UTF-") ? this : new EncodedText(bytes, Charset.forName(WESTERN));
     }
 
     /** The whole text of these bytes, without a byte order mark. */

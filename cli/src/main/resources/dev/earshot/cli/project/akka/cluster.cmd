@@ -13,7 +13,7 @@ rem Jars of earlier versions must go. Those that a running node holds stay.
 if exist target\dependency del /q target\dependency\*.jar >nul 2>nul
 call mvn -B -q compile org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies -DincludeScope=runtime
 if errorlevel 1 exit /b 3
-for %%p in (%nodes%) do start "node p%%p" "%java%" %JAVA_OPTS% -cp "target\classes;target\dependency\*" @package@.ClusterNode %%p
+for %%p in (%nodes%) do start "node p%%p" "%java%" "-Dearshot.member.journal=%CD%\journal" %JAVA_OPTS% -cp "target\classes;target\dependency\*" @package@.ClusterNode %%p
 exit /b 0
 
 :unknown

@@ -20,8 +20,8 @@ nodes=
 trap 'kill $nodes 2>/dev/null || :; wait; exit' HUP INT TERM
 for process; do
   # shellcheck disable=SC2086 # several options, by intent
-  "${JAVA_HOME:+$JAVA_HOME/bin/}java" ${JAVA_OPTS:-} -cp "target/classes:$(cat target/classpath)" \
-    @package@.ClusterNode "$process" &
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" "-Dearshot.member.journal=$PWD/journal" ${JAVA_OPTS:-} \
+    -cp "target/classes:$(cat target/classpath)" @package@.ClusterNode "$process" &
   nodes="$nodes $!"
   echo "p$process has the pid $!"
 done

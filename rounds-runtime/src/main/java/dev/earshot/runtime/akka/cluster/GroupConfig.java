@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param groups this many groups share the members, their connections and their journals; each numbers its own
  *     instances
  * @param mostInstances a member takes no proposal while it has this many undecided instances
- * @param results a member remembers the results of this many ended instances
+ * @param results a member remembers the results of this many ended instances; {@link Integer#MAX_VALUE} for all
  */
 public record GroupConfig(
         String name,

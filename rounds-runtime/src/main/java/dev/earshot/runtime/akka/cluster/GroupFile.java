@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -59,7 +60,7 @@ final class GroupFile {
         }
         try {
             return new GroupFile(
-                            HoconReader.read(file, warnings),
+                            HoconReader.read(file),
                             file.toAbsolutePath().getParent(),
                             warnings,
                             "name",
@@ -98,7 +99,7 @@ final class GroupFile {
                         .policy(),
                 number("groups", 1, MAX_GROUPS),
                 number("most-instances", 1 << 12, MAX_INSTANCES),
-                number("results", 1 << 14, MAX_RESULTS));
+                text("results", "all").equals("all") ? ResultStore.ALL : number("results", 0, MAX_RESULTS));
     }
 
     private GroupFile within(String key, String... keys) {

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.akka.cluster;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -38,7 +38,6 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
     private static final Pattern URL_FORM = Pattern.compile("(?is)([a-z][a-z0-9+.-]+://|(file|jar|https?|ftp):).*");
     private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
 
-    private final Consumer<String> warnings;
     private final HoconLimits limits = new HoconLimits();
 
     /** The files being read, the innermost first. */
@@ -47,19 +46,17 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
     private long bytes;
     private int includes;
 
-    private HoconReader(Consumer<String> warnings) {
-        this.warnings = warnings;
-    }
+    private HoconReader() {}
 
     /**
      * The content of the file, with its substitutions resolved.
      *
-     * @throws RefusedException if it is past a limit or includes what it may not
+     * @throws RefusedException if it is past a limit or includes what it may not or what is missing
      * @throws com.typesafe.config.ConfigException if it is not HOCON
      */
-    static Config read(Path file, Consumer<String> warnings) {
+    static Config read(Path file) {
         try {
-            HoconReader hocon = new HoconReader(warnings);
+            HoconReader hocon = new HoconReader();
             ConfigObject root = hocon.parse(file, ConfigSyntax.CONF);
             hocon.limits.checkExpansion(file, root);
             return root.toConfig().resolve();
@@ -78,7 +75,7 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
                 }
             }
             bytes += Files.size(file);
-            text = TextFile.read(file, MAX_BYTES);
+            text = TextFile.readWestern(file, MAX_BYTES);
         } catch (IOException e) {
             throw new RefusedException(TextFile.unreadable(file.toString(), e).getMessage());
         } catch (IllegalArgumentException e) {
@@ -112,28 +109,26 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
         if (URL_FORM.matcher(name).matches()) {
-            return files(context, local(name));
+            return files(local(name));
         }
         Path file = path(open.element().toAbsolutePath().resolveSibling(""), name);
         // as HOCON has it, a name that is no file may be a resource
-        return candidates(file).isEmpty() && !Files.exists(file)
-                ? resource(context, name, file.toString())
-                : files(context, file);
+        return candidates(file).isEmpty() && !Files.exists(file) ? resource(name, file.toString()) : files(file);
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-        return files(context, path(Path.of(""), file.getPath()));
+        return files(path(Path.of(""), file.getPath()));
     }
 
     @Override
     public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
-        return files(context, local(url.toString()));
+        return files(local(url.toString()));
     }
 
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String name) {
-        return resource(context, name, "the resource " + name);
+        return resource(name, "the resource " + name);
     }
 
     private Path path(Path directory, String name) {
@@ -167,12 +162,11 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
                 .toList();
     }
 
-    private ConfigObject files(ConfigIncludeContext context, Path file) {
+    private ConfigObject files(Path file) {
         count();
         List<Path> found = candidates(file);
         if (found.isEmpty()) {
-            missing(
-                    context,
+            throw missing(
                     Files.exists(file) ? file + ", since its name ends in none of " + EXTENSIONS : file.toString());
         }
         ConfigObject merged = ConfigFactory.empty().root();
@@ -184,14 +178,15 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
         return merged;
     }
 
-    private ConfigObject resource(ConfigIncludeContext context, String name, String sought) {
+    private ConfigObject resource(String name, String sought) {
         count();
-        ConfigObject found = ConfigFactory.parseResourcesAnySyntax(name.replaceFirst("^/", ""), options())
-                .root();
-        if (found.isEmpty()) {
-            missing(context, sought);
+        try {
+            return ConfigFactory.parseResourcesAnySyntax(
+                            name.replaceFirst("^/", ""), options().setAllowMissing(false))
+                    .root();
+        } catch (ConfigException.IO e) {
+            throw missing(sought);
         }
-        return found;
     }
 
     private void count() {
@@ -200,11 +195,9 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
         }
     }
 
-    private void missing(ConfigIncludeContext context, String what) {
-        if (!context.parseOptions().getAllowMissing()) {
-            throw refused("a required include is not found: " + what);
-        }
-        warnings.accept(open.element() + ": an include is not found, and is left out: " + what);
+    /** HOCON would leave it out. But it may name the journal, and a group with other journals has forgotten all. */
+    private RefusedException missing(String what) {
+        return refused("an include is not found: " + what + "; create it, if need be empty, or remove the line");
     }
 
     private RefusedException refused(String why) {

@@ -218,12 +218,23 @@ class GroupFileTest {
     }
 
     @Test
-    void a_missing_include_is_a_warning_unless_it_is_required() throws IOException {
-        read("include \"gone.conf\"\ninclude classpath(\"gone\")");
+    void a_missing_include_is_refused_and_an_empty_one_is_not() throws IOException {
+        String advice = "; create it, if need be empty, or remove the line";
+        refused("include \"gone.conf\"", "an include is not found: " + folder.resolve("gone.conf") + advice);
+        refused("include classpath(\"gone\")", "an include is not found: the resource gone" + advice);
+        refused("include required(\"gone.conf\")", "an include is not found");
 
-        String start = folder.resolve("group.conf") + ": an include is not found, and is left out: ";
-        assertThat(warnings).containsExactly(start + folder.resolve("gone.conf"), start + "the resource gone");
-        refused("include required(\"gone.conf\")", "a required include is not found");
+        write("gone.conf", "");
+        read("include \"gone.conf\"");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void a_code_page_is_not_guessed_since_it_could_select_another_journal() throws IOException {
+        Files.write(folder.resolve("site.conf"), "tls { store = s, password = \"Größe\" }".getBytes("windows-1252"));
+
+        assertThat(read("include \"site.conf\"").keys().orElseThrow().password())
+                .isEqualTo("Größe");
     }
 
     @Test
@@ -232,6 +243,7 @@ class GroupFileTest {
         for (int i = 0; i < 30; i++) {
             write(i + ".conf", ("include \"" + (i + 1) + ".conf\"\n").repeat(2));
         }
+        write("30.conf", "");
         write("large.conf", " ".repeat(HoconReader.MAX_BYTES / 2));
 
         refused("include \"back.conf\"", "break the cycle");

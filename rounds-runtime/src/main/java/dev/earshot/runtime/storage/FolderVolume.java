@@ -1,4 +1,4 @@
-package dev.earshot.log.store;
+package dev.earshot.runtime.storage;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
@@ -12,13 +12,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A folder of the file system. */
+/** A folder of the file system. Only the owner can read the folder and the files that it creates. */
 final class FolderVolume implements StorageVolume {
     /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -35,13 +37,13 @@ final class FolderVolume implements StorageVolume {
 
     @Override
     public synchronized boolean lock() throws IOException {
-        create(folder);
+        create(folder, ownerOnly("rwx------"));
         Path real = folder.toRealPath();
         if (!LOCKED.add(real)) {
             return false;
         }
         locked = real;
-        lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+        lock = FileChannel.open(folder.resolve("lock"), Set.of(CREATE, WRITE), ownerOnly("rw-------"));
         return lock.tryLock() != null;
     }
 
@@ -52,7 +54,7 @@ final class FolderVolume implements StorageVolume {
         Path link = folder.resolve(".anchor-link");
         try {
             if (Files.notExists(anchor)) {
-                Files.createFile(anchor);
+                Files.createFile(anchor, ownerOnly("rw-------"));
             }
             if (Files.notExists(link)) {
                 Files.createLink(link, anchor);
@@ -67,13 +69,24 @@ final class FolderVolume implements StorageVolume {
         }
     }
 
-    private static void create(Path directory) throws IOException {
+    /** A parent may be shared with the members of other users, so it gets the usual rights. */
+    private static void create(Path directory, FileAttribute<?>... rights) throws IOException {
         Path parent = directory.getParent();
         if (parent != null && !Files.isDirectory(directory)) {
             create(parent);
-            Files.createDirectories(directory);
+            Files.createDirectories(directory, rights);
             sync(parent);
         }
+    }
+
+    private FileAttribute<?>[] ownerOnly(String rights) {
+        return isPosix(folder)
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))}
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override
@@ -88,7 +101,8 @@ final class FolderVolume implements StorageVolume {
 
     @Override
     public File create(String name) throws IOException {
-        return new Channel(FileChannel.open(folder.resolve(name), CREATE_NEW, READ, WRITE));
+        return new Channel(
+                FileChannel.open(folder.resolve(name), Set.of(CREATE_NEW, READ, WRITE), ownerOnly("rw-------")));
     }
 
     @Override
@@ -113,7 +127,7 @@ final class FolderVolume implements StorageVolume {
 
     private static void sync(Path directory) throws IOException {
         // Windows cannot open a directory
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (isPosix(directory)) {
             try (FileChannel names = FileChannel.open(directory, READ)) {
                 uninterrupted(() -> names.force(true));
             }
@@ -121,7 +135,7 @@ final class FolderVolume implements StorageVolume {
     }
 
     /** An interrupt that a state machine or a callback has left on this thread would close the channel. */
-    private static void uninterrupted(SnapshotStore.Action action) throws IOException {
+    private static void uninterrupted(Access action) throws IOException {
         boolean wasInterrupted = Thread.interrupted();
         try {
             action.run();
@@ -174,6 +188,11 @@ final class FolderVolume implements StorageVolume {
                     channel.write(bytes, start + bytes.position());
                 }
             });
+        }
+
+        @Override
+        public void truncate(long size) throws IOException {
+            uninterrupted(() -> channel.truncate(size));
         }
 
         @Override

@@ -1,4 +1,4 @@
-package dev.earshot.log.store;
+package dev.earshot.runtime.storage;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,6 +44,11 @@ public interface StorageVolume extends Closeable {
     /** Makes creations, renamings and deletions durable. Until then a crash may undo any of them. */
     void sync() throws IOException;
 
+    /** Work on files. */
+    interface Access {
+        void run() throws IOException;
+    }
+
     /** An open file. */
     interface File extends Closeable {
         long size() throws IOException;
@@ -53,6 +58,9 @@ public interface StorageVolume extends Closeable {
 
         /** Writes the rest of the buffer at this position. */
         void write(long position, ByteBuffer bytes) throws IOException;
+
+        /** Cuts off what lies beyond this size. */
+        void truncate(long size) throws IOException;
 
         /** Makes content and size durable. Until then a crash may undo the writing of any sector. */
         void force() throws IOException;

@@ -1,0 +1,123 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.storage.StorageVolume;
+import dev.earshot.runtime.wire.JournalStanding.Doubt;
+import dev.earshot.runtime.wire.PeerAdmission;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the operator about a journal that is in doubt. The answer is an empty file in the member's folder. The member
+ * deletes that file, so that one answer never covers a later loss.
+ */
+@NullMarked
+final class OperatorConsent {
+    private static final String LOSS = ".accept-loss";
+    private static final String MOVE = ".moved";
+
+    private final PeerAdmission links;
+    private final Protocol<?> protocol;
+    private final int n;
+    private final @Nullable Disk disk;
+    private final Optional<StorageVolume> folder;
+    private final Notices notices;
+    private String said = "";
+    private boolean isSpent;
+
+    /** @param disk null if the user has chosen to have no journal, and so accepts its loss at each start */
+    OperatorConsent(PeerAdmission links, Protocol<?> protocol, int n, @Nullable Disk disk, Notices notices) {
+        this.links = links;
+        this.protocol = protocol;
+        this.n = n;
+        this.disk = disk;
+        this.folder = disk == null ? Optional.empty() : disk.folder();
+        this.notices = notices;
+    }
+
+    /** Looks for the answer, and says what the member waits for if that has changed. */
+    void ask() {
+        Doubt doubt = links.doubt();
+        if (doubt == Doubt.NONE || doubt == Doubt.NEW) {
+            return;
+        }
+        if (doubt == Doubt.LOST ? disk == null || disk.acceptsLoss() || has(LOSS) : has(MOVE)) {
+            links.vouch();
+            return;
+        }
+        String question = doubt == Doubt.LOST ? aboutLoss() : aboutCopy();
+        if (!question.equals(said) && !question.isEmpty()) {
+            notices.warn(question);
+        }
+        said = question;
+    }
+
+    /** What the member waits for; empty if it does not wait for its operator. It continues "p0 ". */
+    String question() {
+        return links.doubt() == Doubt.NONE ? "" : said;
+    }
+
+    private boolean has(String answer) {
+        try {
+            return folder.isPresent() && folder.get().list().contains(answer);
+        } catch (IOException e) {
+            throw new RefusedException("the folder of the journal " + disk + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private String aboutLoss() {
+        return obstacle()
+                .map(why -> "has lost its journal, and waits for its operator: " + why + ", so a result that was"
+                        + " reported may be unknown to the others, and could be decided differently; accept the loss"
+                        + (folder.isPresent() ? " with: " + command(LOSS) : " by acceptsLoss() of its Disk"))
+                .orElse("");
+    }
+
+    private String aboutCopy() {
+        String waits = obstacle()
+                .map(why -> "its operator: " + why + ", so the others cannot tell whether the copy is the latest")
+                .orElse("all others to check that the copy is the latest");
+        return "runs on a copy of its folder, and waits for " + waits
+                + "; if it has not run since the copy was made, confirm that with: " + command(MOVE);
+    }
+
+    /** Why the peers cannot resolve the doubt; empty as long as they may. */
+    private Optional<String> obstacle() {
+        PidSet others = links.peersInDoubt();
+        if (n == 1) {
+            return Optional.of("it is the only member");
+        } else if (!protocol.spec().claimsMajority()) {
+            return Optional.of(protocol.name() + " does not claim decidesByMajority()");
+        }
+        return others.stream().findFirst().map(peer -> "the journal of " + peer + " is lost or copied too");
+    }
+
+    private String command(String answer) {
+        String path = folder.orElseThrow() + "/" + answer;
+        return "touch " + (path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'");
+    }
+
+    /** Deletes the answers once the journal has recorded that no doubt is left. */
+    void spend() {
+        if (isSpent || disk == null || links.doubt() != Doubt.NONE || links.needsSync()) {
+            return;
+        }
+        isSpent = true;
+        for (String answer : List.of(LOSS, MOVE)) {
+            try {
+                if (has(answer)) {
+                    disk.perform(() -> folder.orElseThrow().delete(answer));
+                }
+            } catch (IOException e) {
+                throw new RefusedException("the file " + answer + " beside the journal " + disk + " cannot be deleted: "
+                        + e.getMessage() + "; delete it, and start the process again");
+            }
+        }
+    }
+}
