@@ -138,7 +138,7 @@ class InstanceEndTest {
         JsonNode cell = GrowingLimit.until(
                 it -> it.get("decided").asInt() == 3,
                 millis -> new Study(folder.resolve("" + millis), lastVoting().keys())
-                        .with("n=3", "partition=p0 p1 | p2@0s..1h", "instances=3", "end=majority")
+                        .with("n=3", "partition=p0 p1 | p2", "instances=3", "end=majority")
                         .with("engine=" + engine, "limit=" + 20 * millis + "ms")
                         .cells()
                         .get(0));
@@ -154,7 +154,7 @@ class InstanceEndTest {
         JsonNode cell = GrowingLimit.until(
                 it -> it.get("decided").asInt() == 1,
                 millis -> new Study(folder.resolve("" + millis), lastVoting().keys())
-                        .with("n=3", "partition=p0 p1 | p2@0s..1h", "delay=30ms", "timeout=40ms", "end=majority")
+                        .with("n=3", "partition=p0 p1 | p2", "delay=30ms", "timeout=40ms", "end=majority")
                         .with("engine=akka", "limit=" + 100 * millis + "ms")
                         .cells()
                         .get(0));
