@@ -24,7 +24,7 @@ class AnsweredStudiesTest {
             "error: the study compares timeouts, which the runtime may override, and names"
                     + " no rules; add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group\n";
     private static final String NO_WARM_UP = " learns anew in each run, and the study names no warm-up; add one such as"
-            + " 'warm-up: 20' to measure what it has learned, or 'warm-up: 0' to measure its cold start\n";
+            + " 'warm-up: 20' or 'warm-up: 2s' to measure what it has learned, or 'warm-up: 0' to measure its cold start\n";
     private static final Path GOLDEN = Repository.root().resolve("cli/src/test/golden");
 
     private final Path folder;
@@ -57,6 +57,23 @@ class AnsweredStudiesTest {
         assertThat(Study.mean(study.cells().get(1))).isEqualTo(750);
         assertThat(study.run("--out", "e").out())
                 .contains("lowest mean latency: timeout=1s; too few runs finish: 250ms");
+    }
+
+    @Test
+    void a_counted_warm_up_that_may_hide_a_fault_is_refused() {
+        Study study = plain().with("partition=p0 | p1 | p2@3s..4s", "duration=5s");
+
+        assertThat(study.with("warm-up=20").run("--out", "e").err()).contains("give 'warm-up' as a time below 3s");
+        StillSource.assertExit(0, study.with("warm-up=1s").run("--out", "e"));
+    }
+
+    @Test
+    void a_study_that_may_not_reach_the_end_of_its_trace_is_refused() throws IOException {
+        Files.writeString(folder.resolve("t.csv"), "delay_ms\n5\n5\n90\n90\n");
+        Study study = plain().with("delay=trace(t.csv, ms, every 1s)");
+
+        assertThat(study.with("instances=20").run("--out", "e").err()).contains("t.csv changes until 2s");
+        StillSource.assertExit(0, study.with("duration=4s").run("--out", "e"));
     }
 
     @Test

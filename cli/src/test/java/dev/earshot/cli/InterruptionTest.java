@@ -135,7 +135,9 @@ class InterruptionTest {
             "kept"
         };
 
-        Files.writeString(Files.createDirectories(folder.resolve("kept")).resolve("report.html"), "an earlier report");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("kept")).resolve("report.html"),
+                "<title>earlier · Earshot</title>");
 
         assertThat(interruptedSaying(
                         "interrupted; the runs that were done are kept in .*kept, and the same command resumes the rest;"

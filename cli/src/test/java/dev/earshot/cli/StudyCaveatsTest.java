@@ -121,7 +121,7 @@ class StudyCaveatsTest {
         Study study = lastVoting().with("instances=9", "repetitions=4");
         String note = "so they say no more than one run";
 
-        assertThat(study.with("delay=trace(t.csv, ms, every 50ms)")
+        assertThat(study.with("delay=trace(t.csv, ms, every 50ms, start first)")
                         .run("--out", "same")
                         .out())
                 .contains(note);

@@ -65,7 +65,8 @@ final class DelayFiles {
                 : new LoadedContent(
                         file.identity(),
                         file.identity(),
-                        Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))));
+                        Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))),
+                        reading(text, n).lastChange());
     }
 
     /** The name of the file, and what was read from it for a group of n. */

@@ -217,6 +217,6 @@ public final class Models {
     }
 
     private static LoadedContent hashed(Class<?> type) {
-        return new LoadedContent(CodeIdentity.withoutRuntime(type), CodeIdentity.of(type), Optional.empty());
+        return new LoadedContent(CodeIdentity.withoutRuntime(type), CodeIdentity.of(type), Optional.empty(), 0);
     }
 }

@@ -119,6 +119,13 @@ public final class NamedTimes {
         return last;
     }
 
+    /** The first event that has its own time after the start of a run. */
+    Optional<Event> firstTimed() {
+        return events.stream()
+                .filter(event -> event.nanos() > 0 && event.chance().applyAsDouble((double) event.nanos() + 1) == 1)
+                .min(Comparator.comparingLong(Event::nanos));
+    }
+
     /**
      * The latest event that these runs are too short for. A random event counts as reached if the number of runs that are
      * expected to meet it rounds to at least one.

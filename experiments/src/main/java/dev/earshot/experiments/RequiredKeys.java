@@ -3,13 +3,16 @@ package dev.earshot.experiments;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.Pid;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +29,9 @@ public final class RequiredKeys {
     private static final List<Method> FEEDBACK = Stream.of(Timeouts.class.getMethods())
             .filter(method -> method.getReturnType() == void.class)
             .toList();
+
+    private static final List<Function<Setting, Optional<String>>> DOUBTS =
+            List.of(RequiredKeys::eventInWarmUp, RequiredKeys::partOfTrace);
 
     private RequiredKeys() {}
 
@@ -49,18 +55,51 @@ public final class RequiredKeys {
                             timeout -> problems.add(
                                     "the timeout " + timeout
                                             + " learns anew in each run, and the study names no warm-up; add one such as"
-                                            + " 'warm-up: 20' to measure what it has learned, or 'warm-up: 0' to measure its cold start"));
+                                            + " 'warm-up: 20' or 'warm-up: 2s' to measure what it has learned, or 'warm-up: 0' to measure its cold start"));
+        }
+        for (Function<Setting, Optional<String>> doubt : DOUBTS) {
+            experiment.settings().stream()
+                    .flatMap(setting -> doubt.apply(setting).stream())
+                    .findFirst()
+                    .ifPresent(problems::add);
         }
         if (!problems.isEmpty()) {
             throw new BadExperimentException(problems);
         }
     }
 
+    private static NamedTimes times(Setting setting) {
+        return NamedTimes.of(key -> setting.texts().getOrDefault(key, key.byDefault()));
+    }
+
+    /** A slow setting takes longer for the same count, so its warm-up can hide what the others have to bear. */
+    private static Optional<String> eventInWarmUp(Setting setting) {
+        return setting.parameters().design().warmInstances() == 0
+                ? Optional.empty()
+                : times(setting)
+                        .firstTimed()
+                        .map(event -> "the warm-up is a number of instances, so '" + event.value() + "' may fall into"
+                                + " it and go unmeasured; give 'warm-up' as a time below " + event.time());
+    }
+
+    private static Optional<String> partOfTrace(Setting setting) {
+        return Stream.of(Key.DELAY, Key.LATER_DELAY)
+                .flatMap(key -> setting.contents(key).stream())
+                .filter(trace -> trace.lastChange() > 0
+                        && trace.lastChange() >= times(setting).duration())
+                .findFirst()
+                .map(trace -> trace.file().orElseThrow().name() + " changes until "
+                        + DurationText.of(Duration.ofNanos(trace.lastChange()))
+                        + ", which a run may not reach; give a longer 'duration', or add the option 'start random'"
+                        + " to begin anywhere in the trace, or 'start first' to measure its beginning");
+    }
+
     private static Optional<String> firstThatLearns(Experiment experiment) {
-        Set<String> seen = new HashSet<>();
+        Set<List<Object>> seen = new HashSet<>();
         for (Setting setting : experiment.settings()) {
             String timeout = setting.texts().getOrDefault(Key.TIMEOUT, "");
-            if (seen.add(timeout) && learns(setting.parameters())) {
+            Parameters parameters = setting.parameters();
+            if (seen.add(List.of(timeout, parameters.n(), parameters.protocol().name())) && learns(parameters)) {
                 return Optional.of(timeout);
             }
         }

@@ -119,7 +119,7 @@ class SimulatedTotals {
         }
         long longest = Collections.max(times);
         return NamedTimes.of(options)
-                .beyond((double) longest)
+                .unreached(times.stream().mapToDouble(Long::doubleValue).toArray(), 1)
                 .map(event ->
                         (runs == 1 ? "the run" : "all runs") + " ended by " + millis(longest) + ", too early for '"
                                 + event.value() + "'; a run must last longer than " + event.time()

@@ -42,8 +42,15 @@ public final class DelayFile {
      *
      * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
      * @param options that give these delays, with what was inferred, as in {@code ms, one way, column rtt}
+     * @param lastChange the nanoseconds for which a run must last to meet all of a trace; 0 if there is no such time, or an
+     *     option says where runs start
      */
-    public record Reading(Links links, String summary, String options) {}
+    public record Reading(Links links, String summary, String options, long lastChange) {
+        /** Of delays that follow no clock. */
+        public Reading(Links links, String summary, String options) {
+            this(links, summary, options, 0);
+        }
+    }
 
     private final DelayFileOptions options;
     private final Path path;

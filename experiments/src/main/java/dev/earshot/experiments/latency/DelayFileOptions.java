@@ -349,6 +349,10 @@ final class DelayFileOptions {
         return interval.toNanos();
     }
 
+    boolean saysWhereRunsStart() {
+        return values.containsKey(Name.START);
+    }
+
     boolean startsAtRandom() {
         return oneOf(get(Name.START).orElse("first"), List.of(Start.values())) == Start.RANDOM;
     }

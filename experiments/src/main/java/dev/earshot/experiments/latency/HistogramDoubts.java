@@ -10,6 +10,9 @@ import org.jspecify.annotations.NullMarked;
 final class HistogramDoubts {
     private static final Pattern COMPLEMENT = Pattern.compile("\\b(ccdf|1 cdf|survival|exceedance)\\b");
 
+    private static final Pattern SHARE =
+            Pattern.compile("density|proportion|fraction|share|percent(age)?|pct|prob|pdf|pmf|cdf|mass");
+
     /** Any two numbers are sorted, and so is a trace with one step. */
     private static final int TELLING_VALUES = 3;
 
@@ -29,6 +32,10 @@ final class HistogramDoubts {
         List<Integer> unexplained = unused.stream()
                 .filter(column -> !chooser.namesNoWeights(column))
                 .toList();
+        List<Integer> shares = unused.stream()
+                .filter(column ->
+                        SHARE.matcher(LabelMatcher.words(columns.name(column))).matches())
+                .toList();
         String remedy = options.isMatrix()
                 ? "; add the option 'weights none' if each row is one measurement"
                 : "; add the option 'weights NAME' or 'cumulative' for a histogram, or 'weights none' if each row is one measurement";
@@ -36,6 +43,8 @@ final class HistogramDoubts {
             options.doubt("the header names buckets beside " + named(columns, unused) + remedy);
         } else if (order.isSorted() && !unexplained.isEmpty()) {
             options.doubt("the delays are sorted beside " + named(columns, unexplained) + remedy);
+        } else if (!shares.isEmpty()) {
+            options.doubt("the header names shares in " + named(columns, shares) + remedy);
         } else if (order.isSorted()
                 && order.count() >= TELLING_VALUES
                 && !options.isMatrix()

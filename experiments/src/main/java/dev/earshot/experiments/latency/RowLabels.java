@@ -4,6 +4,8 @@ import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.TableRow;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +17,15 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RowLabels {
     private static final Set<String> NO_VALUE = Set.of("na", "nan", "null");
+    private static final Pattern OUTCOME =
+            Pattern.compile("(.* )?(status|code|success|ok|error|failed|lost|timeout|timed out)");
 
     private final DelayFileOptions options;
     private final Set<Integer> explained;
+
+    /** The columns whose digits count, as in the status 200 or 504. */
+    private final Set<Integer> outcomes;
+
     private @Nullable TableRow first;
     private boolean isSettled;
 
@@ -27,7 +35,12 @@ final class RowLabels {
         this.options = options;
         this.isSettled = options.metric().isPresent();
         this.explained = new HashSet<>(used);
-        explained.addAll(columns.numeric());
+        this.outcomes = IntStream.range(0, columns.width())
+                .filter(column -> OUTCOME.matcher(LabelMatcher.words(columns.name(column)))
+                        .matches())
+                .boxed()
+                .collect(Collectors.toSet());
+        columns.numeric().stream().filter(it -> !outcomes.contains(it)).forEach(explained::add);
         IntStream.range(0, columns.width())
                 .filter(column -> chooser.namesPosition(column)
                         || MetricRowFilter.namesPlacesOrUnits(columns.name(column))
@@ -43,7 +56,9 @@ final class RowLabels {
         for (int column = 0; !isSettled && column < Math.max(row.width(), first.width()); column++) {
             String one = first.cell(column);
             String other = row.cell(column);
-            if (!one.equals(other) && !explained.contains(column) && !areAlike(one, other)) {
+            if (!one.equals(other)
+                    && !explained.contains(column)
+                    && (outcomes.contains(column) || !areAlike(one, other))) {
                 isSettled = true;
                 options.doubt("line " + first.line() + " has " + shown(one) + " where line " + row.line() + " has "
                         + shown(other) + "; add the option 'metric LABEL' to take the rows with one label, or"

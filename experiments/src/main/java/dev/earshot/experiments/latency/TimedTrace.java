@@ -75,9 +75,21 @@ final class TimedTrace {
         }
         bridgeLosses(inForce);
         long period = starts[starts.length - 1] - starts[0] + options.interval().orElseGet(() -> lastInterval(starts));
-        return options.reading(
+        DelayFile.Reading reading = options.reading(
                 links(starts, inForce, period, options.startsAtRandom()),
                 summary + "; replayed by the clock, and again after " + seconds(period) + " s");
+        return options.saysWhereRunsStart()
+                ? reading
+                : new DelayFile.Reading(
+                        reading.links(), reading.summary(), reading.options(), lastChange(starts, inForce));
+    }
+
+    private static long lastChange(long[] starts, long[] inForce) {
+        int step = starts.length - 1;
+        while (step > 0 && inForce[step] == inForce[step - 1]) {
+            step--;
+        }
+        return starts[step] - starts[0];
     }
 
     private long[] distinctTimes() {

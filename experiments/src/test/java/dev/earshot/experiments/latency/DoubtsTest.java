@@ -27,6 +27,8 @@ class DoubtsTest {
             latency_ms,count¶1,600¶2,900¶10,900         :: ms, weights count :: cumulative      :: 1 2
             stat,latency_ms¶lowest,2¶worst,90¶spread,30 :: ms                :: metric all      :: 2 30 90
             delay_ms,outcome¶7,¶1000,timeout¶9,         :: ms                :: metric all      :: 7 9 1000
+            delay_ms,status¶7,200¶1000,504¶9,200        :: ms                :: metric all      :: 7 9 1000
+            latency_ms,share¶2,0.6¶10,0.3¶1,0.1         :: ms                :: weights none    :: 1 2 10
             delay_ms¶20¶0¶22¶0                          :: ms                :: zeros lost      :: 20 22
             delay_ms¶20¶0¶22¶0                          :: ms                :: zeros kept      :: 0 20 22
             delay_ms,count¶0,9¶20,70¶22,30              :: ms, weights count :: zeros lost      :: 20 22
