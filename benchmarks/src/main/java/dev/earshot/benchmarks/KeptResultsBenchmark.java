@@ -130,7 +130,9 @@ public final class KeptResultsBenchmark {
             members.get(0).close();
             long began = System.nanoTime();
             members.set(0, start(0));
-            members.get(0).read(decided).toCompletableFuture().join().orElseThrow();
+            if (members.get(0).read(decided).toCompletableFuture().join().isEmpty()) {
+                throw new IllegalStateException("the restart has lost the result of instance " + decided);
+            }
             millis[i] = (System.nanoTime() - began) / 1e6;
             while (!members.get(0).status().toCompletableFuture().join().isReady()) {
                 LockSupport.parkNanos(1_000_000);

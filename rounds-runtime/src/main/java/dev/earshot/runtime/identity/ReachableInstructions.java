@@ -1,5 +1,6 @@
 package dev.earshot.runtime.identity;
 
+import dev.earshot.specs.Condition;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.MethodBody;
 import dev.earshot.specs.loading.Operand;
@@ -110,7 +111,7 @@ final class ReachableInstructions {
             Stream<CallSite> sites = maker.body().methods().entrySet().stream()
                     .filter(it -> !it.getValue().isNumbered() && !Callbacks.changesNoResult(it.getKey()))
                     .filter(it -> !it.getValue().name().equals("$deserializeLambda$"))
-                    .flatMap(it -> sites(maker, it.getValue()))
+                    .flatMap(it -> sites(maker, it.getValue(), implemented))
                     .filter(site -> site.descriptor().endsWith(")" + implemented.descriptorString()));
             return new Part(
                     "a lambda of " + maker.shortName(),
@@ -118,15 +119,16 @@ final class ReachableInstructions {
         });
     }
 
-    private static Stream<CallSite> sites(AuthorsClass owner, MethodBody method) {
+    /** A mailbox takes a condition too, so one that a process holds need not be part of a claim. */
+    private static Stream<CallSite> sites(AuthorsClass owner, MethodBody method, Class<?> wanted) {
         return method.code().stream()
                 .flatMap(it -> it.operand() instanceof CallSite site ? Stream.of(site) : Stream.empty())
-                .filter(site -> !ClaimTypes.occurIn(site.descriptor()))
+                .filter(site -> wanted == Condition.class || !ClaimTypes.occurIn(site.descriptor()))
                 .flatMap(site -> Stream.concat(
                         Stream.of(site),
                         site.bootstrap().stream()
                                 .flatMap(it -> numbered(owner, it).stream())
-                                .flatMap(body -> sites(owner, body))));
+                                .flatMap(body -> sites(owner, body, wanted))));
     }
 
     /** The method of the class that the operand names, if it is written in place of its name. */

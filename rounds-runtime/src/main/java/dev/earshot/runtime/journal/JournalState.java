@@ -122,7 +122,7 @@ final class JournalState {
     byte[] checkpoint(JournalHeader header, JournalCodecs codecs, int resultBytes) {
         ByteWriter ofGroups = new ByteWriter();
         while (writeGroups(codecs, ofGroups) > resultBytes && archive != null) {
-            ofGroups.cut(0);
+            ofGroups = new ByteWriter();
             archiveOlderHalves();
         }
         byte[] archived = archive == null ? new byte[0] : archive.commit();

@@ -139,6 +139,11 @@ final class ResultArchive {
             }
             return action.apply(tree);
         } catch (RuntimeException | AssertionError e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof OutOfMemoryError lack) {
+                    throw lack;
+                }
+            }
             // the store has no checksums of its own, so damage can show as any exception
             throw damaged(e.getCause() instanceof IOException cause ? FileDisk.reason(cause) : e.getMessage());
         }

@@ -14,7 +14,6 @@ import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sideline.Sidelining;
-import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
@@ -33,6 +32,7 @@ import dev.earshot.specs.lockstep.PrintedLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -64,6 +64,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
     private final Notices notices;
     private final Optional<JournalFile<P>> journal;
+    private final Optional<FolderMarks> marks;
+    private final JournalStanding standing;
     private final PeerAdmission links;
     private final OperatorConsent consent;
     private final Contacts contacts;
@@ -126,6 +128,10 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             throw new RefusedException(
                     "p" + self + " has run before: its journal is " + disk + "; start it without --first-start");
         }
+        this.marks = Optional.ofNullable(disk).flatMap(it -> it.folder().map(at -> new FolderMarks(it, at, now)));
+        this.standing = new JournalStanding(
+                blueprint.protocol.spec().claimsMajority(),
+                marks.map(FolderMarks::found).orElse(Set.of()));
         this.links = new PeerAdmission(
                 n,
                 self,
@@ -139,7 +145,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                         .orElse(null),
                 position(),
                 settings.first(),
-                new JournalStanding(blueprint.protocol.spec().claimsMajority(), place(disk)),
+                standing,
                 random,
                 notices::complain);
         this.consent = new OperatorConsent(links, blueprint.protocol, n, disk, notices);
@@ -177,10 +183,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             InputWarnings.of(context, settings.sharesInputs()).forEach(notices::warn);
             PrintedLines.warningOfUnmutedLog(context.protocol().type()).ifPresent(notices::warn);
         }
-    }
-
-    private static long place(@Nullable Disk disk) {
-        return disk == null ? 0 : disk.folder().map(StorageVolume::place).orElse(0L);
     }
 
     /** A copied journal is resumed, but the groups stand still until it is confirmed. */
@@ -333,7 +335,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         inbox.admitGroups();
         groups.suspect(contacts.suspected(now));
         long next = runGroups();
-        consent.spend();
         boolean beat = now >= nextHeartbeat;
         boolean hellos = beat && beats++ % BEATS_PER_HELLO == 0;
         invariants.hellosLeave(!links.needsSync(), position());
@@ -347,7 +348,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         }
         if (hellos) {
             contacts.report(now);
-            waits.report(now);
+            if (!isUnconfirmed()) {
+                waits.report(now);
+            }
             reportSidelined();
         }
         return outbox.hasUnsendable() ? now : Math.min(next, nextHeartbeat);
@@ -388,15 +391,25 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     }
 
     private void sync(boolean somethingLeaves) {
-        Optional<byte[]> note = links.toKeep();
-        if (journal.isEmpty() || (note.isEmpty() && (!somethingLeaves || isSynced()))) {
-            return;
+        if (journal.isEmpty()) {
+            var unused = links.toKeep();
+        } else if (links.needsSync() || (somethingLeaves && !isSynced())) {
+            marks.filter(it -> it.isDue(now) && !isUnconfirmed())
+                    .ifPresentOrElse(it -> it.replace(now, position(), this::keepWithMark), this::keep);
         }
-        JournalFile<P> file = journal.get();
+    }
+
+    private void keepWithMark(long mark) {
+        standing.marked(mark);
+        keep();
+    }
+
+    private void keep() {
+        JournalFile<P> file = journal.orElseThrow();
         if (file.position() == 0) {
             links.barToKeep(groupCount).ifPresent(file::bar);
         }
-        note.ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
+        links.toKeep().ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
         long before = ports.now();
         file.keep();
         links.synced(file.position());

@@ -8,14 +8,13 @@ import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the operator about a journal that is in doubt. The answer is an empty file in the member's folder. The member
- * deletes that file, so that one answer never covers a later loss.
+ * Asks the operator about a journal that is in doubt. The answer is an empty file in the member's folder. It counts only
+ * if it appears while the member runs: an earlier one may be left over from another doubt, or come from a backup.
  */
 @NullMarked
 final class OperatorConsent {
@@ -29,7 +28,7 @@ final class OperatorConsent {
     private final Optional<StorageVolume> folder;
     private final Notices notices;
     private String said = "";
-    private boolean isSpent;
+    private boolean isAnswered;
 
     /** @param disk null if the user has chosen to have no journal, and so accepts its loss at each start */
     OperatorConsent(PeerAdmission links, Protocol<?> protocol, int n, @Nullable Disk disk, Notices notices) {
@@ -39,15 +38,22 @@ final class OperatorConsent {
         this.disk = disk;
         this.folder = disk == null ? Optional.empty() : disk.folder();
         this.notices = notices;
+        take(LOSS);
+        take(MOVE);
     }
 
     /** Looks for the answer, and says what the member waits for if that has changed. */
     void ask() {
         Doubt doubt = links.doubt();
-        if (doubt == Doubt.NONE || doubt == Doubt.NEW) {
+        if (doubt == Doubt.NONE && !said.isEmpty()) {
+            notices.say("no longer waits: its journal is accepted");
+            said = "";
+        }
+        if (doubt == Doubt.NONE || doubt == Doubt.NEW || isAnswered) {
             return;
         }
-        if (doubt == Doubt.LOST ? disk == null || disk.acceptsLoss() || has(LOSS) : has(MOVE)) {
+        if (doubt == Doubt.LOST ? disk == null || disk.acceptsLoss() || take(LOSS) : take(MOVE)) {
+            isAnswered = true;
             links.vouch();
             return;
         }
@@ -60,14 +66,19 @@ final class OperatorConsent {
 
     /** What the member waits for; empty if it does not wait for its operator. It continues "p0 ". */
     String question() {
-        return links.doubt() == Doubt.NONE ? "" : said;
+        return links.doubt() == Doubt.NONE || isAnswered ? "" : said;
     }
 
-    private boolean has(String answer) {
+    /** Deletes the answer, and returns whether it was there. */
+    private boolean take(String answer) {
         try {
-            return folder.isPresent() && folder.get().list().contains(answer);
+            boolean isThere = folder.isPresent() && folder.get().list().contains(answer);
+            if (isThere) {
+                folder.get().delete(answer);
+            }
+            return isThere;
         } catch (IOException e) {
-            throw new RefusedException("the folder of the journal " + disk + " cannot be read: " + e.getMessage());
+            throw new RefusedException("the folder of the journal " + disk + " cannot be used: " + e.getMessage());
         }
     }
 
@@ -101,23 +112,5 @@ final class OperatorConsent {
     private String command(String answer) {
         String path = folder.orElseThrow() + "/" + answer;
         return "touch " + (path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'");
-    }
-
-    /** Deletes the answers once the journal has recorded that no doubt is left. */
-    void spend() {
-        if (isSpent || disk == null || links.doubt() != Doubt.NONE || links.needsSync()) {
-            return;
-        }
-        isSpent = true;
-        for (String answer : List.of(LOSS, MOVE)) {
-            try {
-                if (has(answer)) {
-                    disk.perform(() -> folder.orElseThrow().delete(answer));
-                }
-            } catch (IOException e) {
-                throw new RefusedException("the file " + answer + " beside the journal " + disk + " cannot be deleted: "
-                        + e.getMessage() + "; delete it, and start the process again");
-            }
-        }
     }
 }

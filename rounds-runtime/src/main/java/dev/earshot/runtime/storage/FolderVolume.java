@@ -9,14 +9,17 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,13 @@ final class FolderVolume implements StorageVolume {
         } catch (IOException | UnsupportedOperationException e) {
             return 0;
         }
+    }
+
+    @Override
+    public long changedAt(String name) throws IOException {
+        return folder.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? ((FileTime) Files.getAttribute(folder.resolve(name), "unix:ctime")).to(TimeUnit.NANOSECONDS)
+                : 0;
     }
 
     /** A parent may be shared with the members of other users, so it gets the usual rights. */
@@ -126,10 +136,12 @@ final class FolderVolume implements StorageVolume {
     }
 
     private static void sync(Path directory) throws IOException {
-        // Windows cannot open a directory
-        if (isPosix(directory)) {
-            try (FileChannel names = FileChannel.open(directory, READ)) {
-                uninterrupted(() -> names.force(true));
+        try (FileChannel names = FileChannel.open(directory, READ)) {
+            uninterrupted(() -> names.force(true));
+        } catch (AccessDeniedException e) {
+            // Windows cannot open a directory
+            if (isPosix(directory)) {
+                throw e;
             }
         }
     }

@@ -26,6 +26,11 @@ public interface StorageVolume extends Closeable {
         return 0;
     }
 
+    /** When the file's inode last changed, in nanoseconds. No copy can keep this time. It is 0 if there is none. */
+    default long changedAt(String name) throws IOException {
+        return 0;
+    }
+
     /** The names of the files, sorted; none if the folder is missing. It needs no lock. */
     List<String> list() throws IOException;
 

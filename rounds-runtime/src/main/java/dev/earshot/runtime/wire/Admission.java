@@ -2,6 +2,7 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.core.RefusedException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
@@ -44,7 +45,7 @@ public final class Admission {
     }
 
     private static JournalStanding lossIsAccepted() {
-        JournalStanding standing = new JournalStanding(false, 0);
+        JournalStanding standing = new JournalStanding(false, Set.of());
         standing.vouch();
         return standing;
     }

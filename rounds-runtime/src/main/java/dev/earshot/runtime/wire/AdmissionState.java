@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param starts the last point of each start that it retains; the position of the last start is that of the journal
  * @param wentBack how a peer showed that this journal went back; empty if none has
  * @param peers p0, p1, …, itself included
- * @param place of the folder in which the journal was last confirmed; 0 if that is not known
+ * @param mark the number of the file beside the journal that shows it to be no copy; 0 if there is none
  * @hidden
  */
 @Internal
@@ -29,7 +29,7 @@ public record AdmissionState(
         List<JournalSyncMark> starts,
         String wentBack,
         List<Peer> peers,
-        long place) {
+        long mark) {
     /**
      * What a member stores of one peer.
      *
@@ -96,10 +96,10 @@ public record AdmissionState(
         if (in.remaining() == 0) {
             return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, 0);
         }
-        long place = in.readNumber();
+        long mark = in.readNumber();
         peers.replaceAll(it -> new Peer(
                 it.incarnation(), it.demanded(), it.retired(), it.mark(), it.confirmedIn(), in.readChoice(1) == 1));
-        return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, place);
+        return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, mark);
     }
 
     /** @param whole whether to write more than a member of wire 1 stores */
@@ -118,7 +118,7 @@ public record AdmissionState(
                 peer.mark().write(out);
                 out.writeNumber(peer.confirmedIn());
             }
-            out.writeNumber(place);
+            out.writeNumber(mark);
             peers.forEach(it -> out.writeByte(it.isReplacement() ? 1 : 0));
         }
         return out.take();

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.wire;
 
 import dev.earshot.specs.api.Internal;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,8 +30,8 @@ public final class JournalStanding {
     }
 
     private final boolean decidesByMajority;
-    private final long foundAt;
-    private long confirmedAt;
+    private final Set<Long> marks;
+    private long mark;
     private Doubt doubt = Doubt.NONE;
     private boolean isVouchedFor;
 
@@ -38,18 +39,17 @@ public final class JournalStanding {
      * Of a member at its start.
      *
      * @param decidesByMajority whether each decision involves some peer
-     * @param place {@linkplain dev.earshot.runtime.storage.StorageVolume#place of its folder}; 0 if there is none
+     * @param marks the numbers of those that its folder has
      */
-    public JournalStanding(boolean decidesByMajority, long place) {
+    public JournalStanding(boolean decidesByMajority, Set<Long> marks) {
         this.decidesByMajority = decidesByMajority;
-        this.foundAt = place;
-        this.confirmedAt = place;
+        this.marks = marks;
     }
 
-    /** The journal was last confirmed at this place; 0 if that is not known. */
-    void stored(long place) {
-        if (place != 0 && foundAt != 0 && place != foundAt) {
-            confirmedAt = place;
+    /** The journal names this mark; 0 if it names none. */
+    void stored(long named) {
+        mark = named;
+        if (named != 0 && !marks.contains(named)) {
             doubt = Doubt.COPIED;
         }
     }
@@ -85,7 +85,6 @@ public final class JournalStanding {
         };
         if (isResolved) {
             doubt = Doubt.NONE;
-            confirmedAt = foundAt;
         }
         return isResolved;
     }
@@ -99,8 +98,13 @@ public final class JournalStanding {
         return doubt;
     }
 
-    /** The place that the journal stores. */
-    long confirmedAt() {
-        return confirmedAt;
+    /** From its next sync on, the journal names this mark. */
+    public void marked(long newer) {
+        mark = newer;
+    }
+
+    /** The mark that the journal names. */
+    long mark() {
+        return mark;
     }
 }

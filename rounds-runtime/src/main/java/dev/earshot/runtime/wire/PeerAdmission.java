@@ -166,7 +166,7 @@ public final class PeerAdmission {
         if (!admitted) {
             standing.missing();
         } else if (old != null) {
-            standing.stored(old.place());
+            standing.stored(old.mark());
         }
     }
 
@@ -512,7 +512,7 @@ public final class PeerAdmission {
             peers.add(new AdmissionState.Peer(
                     it.incarnation, it.demanded, it.retired, it.mark, lineage.confirmedIn(q), it.isReplacement));
         }
-        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers, standing.confirmedAt())
+        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers, standing.mark())
                 .bytes(identity != null);
     }
 

@@ -131,6 +131,33 @@ class InstructionsIdentityTest {
 
     @Test
     @Tag("medium")
+    void a_condition_that_a_round_takes_from_the_enclosing_object_counts() throws Exception {
+        String source = """
+                package auction;
+                import dev.earshot.specs.*;
+                import java.util.*;
+                final class Main implements java.util.function.Supplier<RoundProcess<Integer, Integer>> {
+                    final Condition<Integer> isHigh = bid -> bid > 100_001;
+                    @Override public RoundProcess<Integer, Integer> get() { return new Auction(); }
+                    final class Auction extends RoundProcess<Integer, Integer> {
+                        int bid;
+                        @Override protected void init(Integer input) { bid = input; }
+                        @Override protected Optional<Integer> output() { return Optional.empty(); }
+                        @Override protected List<Round<?>> rounds() { return List.of(new Count()); }
+                        final class Count extends Round<Integer> {
+                            @Override public void send(Outbox<Integer> out) { out.broadcast(bid); }
+                            @Override public void update(Mailbox<Integer> in) { bid = in.count(isHigh); }
+                        }
+                    }
+                }
+                """;
+        List<Identity> all = Auctions.identities(folder, List.of(source, source.replace("100_001", "100_002")));
+
+        assertThat(all.get(1).difference(all.get(0)).orElse("")).contains("other instructions");
+    }
+
+    @Test
+    @Tag("medium")
     void comments_names_claims_enough_packages_and_options_of_the_compiler_do_not_count() throws Exception {
         List<String> sources = new ArrayList<>(List.of(Auctions.edited()));
         for (String[] edits : IGNORED) {

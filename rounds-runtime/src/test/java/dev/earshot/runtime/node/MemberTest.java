@@ -227,9 +227,9 @@ class MemberTest {
         String decided = decide(2, "first");
         stopAll();
         Files.delete(folder.resolve("journal/p0/journal"));
-        Files.createFile(folder.resolve("journal/p0/.accept-loss"));
 
         start(0, 2);
+        Files.createFile(folder.resolve("journal/p0/.accept-loss"));
         // they meet before p2 hears of instance 2, so only p1 can name the right floor
         until(0, it -> it.peers().get(2).silentMillis() >= 0);
         CompletionStage<String> forgetful = members.get(0).propose(2, "second");

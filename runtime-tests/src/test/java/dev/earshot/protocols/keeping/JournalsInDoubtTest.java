@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with a lost or copied journal takes part only if that is safe, or its operator says so. */
 @Tag("medium")
@@ -184,6 +186,45 @@ class JournalsInDoubtTest {
 
             assertThat(group.decide(1, 11)).containsExactly(10, 10, 10);
             assertThat(group.folder(0).resolve(".moved")).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal", "*"})
+    void files_that_are_restored_over_the_present_ones_are_a_copy(String restored) throws IOException {
+        try (var group = voting(1)) {
+            group.stop(0);
+            Path backup = folder.resolve("backup");
+            FolderGroup.copy(group.folder(0), backup);
+            group.startAll();
+            group.decide(2, 20);
+            group.stop(0);
+            try (var files = Files.newDirectoryStream(backup, restored)) {
+                for (Path file : files) {
+                    Files.write(group.folder(0).resolve(file.getFileName()), Files.readAllBytes(file));
+                }
+            }
+            group.start(0);
+
+            assertThat(group.awaitNotice(0, "operator")).contains("runs on a copy");
+            assertThat(group.isAdmitted(0)).isFalse();
+        }
+    }
+
+    @Test
+    void an_answer_from_before_the_start_does_not_count() throws IOException {
+        try (var group = voting(1)) {
+            group.stop(0);
+            Files.createFile(group.folder(0).resolve(".moved"));
+            replaceByCopy(group.folder(0));
+            group.start(0);
+
+            assertThat(group.awaitNotice(0, "operator")).contains("runs on a copy");
+            assertThat(group.isAdmitted(0)).isFalse();
+
+            Files.createFile(group.folder(0).resolve(".moved"));
+            assertThat(group.decide(1, 11)).containsExactly(10);
+            group.awaitNotice(0, "its journal is accepted");
         }
     }
 

@@ -209,9 +209,12 @@ class KeptResultsTest {
         ActorTestKit kit = ActorTestKit.create(config);
         try {
             var first = kit.spawn(behavior);
-            LongStream.rangeClosed(1, 2 * MANY)
-                    .mapToObj(i -> i % 1000 == 0 ? propose(kit, first, i).join() : propose(kit, first, i))
-                    .toList();
+            for (long i = 1; i <= 2 * MANY; i++) {
+                var result = propose(kit, first, i);
+                if (i % 1000 == 0) {
+                    result.join();
+                }
+            }
             kit.stop(first, PATIENCE);
             var member = kit.spawn(behavior);
 

@@ -87,7 +87,7 @@ enum PlantedMemberBug {
             "wire/PeerAdmission", "listensTo", skipsStore("mark"), Check.STALE_JOURNAL, Fault.RESTORED_BACKUP),
     POSITIONS_ARE_NOT_STORED(
             "node/NodeMachine",
-            "sync",
+            "keep",
             skipsCall("noteLazily"),
             Check.STALE_JOURNAL,
             Fault.RESTORED_BACKUP,

@@ -125,11 +125,7 @@ final class SimulatedDisk implements Disk {
     }
 
     void acceptLoss() {
-        if (world.deployment.keepsAll()) {
-            folder.touch(".accept-loss");
-        } else {
-            acceptsLoss = true;
-        }
+        acceptsLoss = true;
     }
 
     @Override

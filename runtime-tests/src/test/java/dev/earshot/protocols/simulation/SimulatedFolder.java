@@ -50,10 +50,6 @@ final class SimulatedFolder implements StorageVolume {
         place++;
     }
 
-    void touch(String name) {
-        cached.put(name, new byte[0]);
-    }
-
     void dropCache() {
         cached.clear();
         durableNames.forEach(name -> cached.put(name, durable.getOrDefault(name, new byte[0])));
@@ -77,7 +73,7 @@ final class SimulatedFolder implements StorageVolume {
 
     @Override
     public File create(String name) {
-        touch(name);
+        cached.put(name, new byte[0]);
         return new Handle(name);
     }
 
