@@ -147,6 +147,7 @@ final class FaultyFileSystem extends FileSystemProvider {
     }
 
     @Override
+    @SuppressWarnings("StreamResourceLeak") // the caller closes it
     public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
         return Files.newDirectoryStream(real(path), filter);
