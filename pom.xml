@@ -179,7 +179,7 @@
         <version>3.12.0</version>
         <configuration>
           <!-- the plugin takes the packages of qualified exports for API -->
-          <excludePackageNames>*.specs.account:*.specs.copies:*.specs.diagram:*.specs.encoding:*.specs.loading:*.specs.output:*.specs.parameters:*.specs.parts:*.specs.types:*.specs.values:*.runtime.identity:*.runtime.progress:*.runtime.storage:*.runtime.text:*.verifier.attempts:*.verifier.bytecode.constructors:*.verifier.bytecode.order:*.verifier.cache:*.verifier.explore.search:*.verifier.explore.termination:*.verifier.inference:*.verifier.report.launch:*.verifier.variation.thresholds:*.verifier.variation:*.log.data:*.log.message:*.log.ports:*.log.replica:*.log.session:*.log.slot:*.log.store</excludePackageNames>
+          <excludePackageNames>*.specs.api:*.specs.engine.copies:*.specs.engine.encoding:*.specs.engine.loading:*.specs.engine.output:*.specs.engine.parts:*.specs.engine.plumbing:*.specs.engine.types:*.specs.engine.values:*.runtime.identity:*.runtime.progress:*.runtime.storage:*.runtime.text:*.verifier.bytecode.classes:*.verifier.bytecode.constructors:*.verifier.bytecode.order:*.verifier.explore.search:*.verifier.explore.termination:*.verifier.prove.cache:*.verifier.prove.smt:*.verifier.refute:*.verifier.report.diagram:*.verifier.report.launch:*.verifier.variation:*.verifier.variation.thresholds:*.verifier.verdict.account:*.verifier.verdict.attempts:*.verifier.verdict.parameters:*.log.data:*.log.message:*.log.ports:*.log.replica:*.log.service.kv:*.log.service.resp:*.log.session:*.log.slot:*.log.store</excludePackageNames>
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>

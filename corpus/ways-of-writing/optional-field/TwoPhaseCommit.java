@@ -121,7 +121,7 @@ public final class TwoPhaseCommit extends RoundProcess<TwoPhaseCommit.Vote, TwoP
                             || g.at(p.coord()).outcome.isPresent()
                                     && g.at(p.coord()).outcome.get() == p.decision.get()));
             spec.invariant("votes stay as they were given", (init, now) -> now.forAll(p -> init.at(p).vote == p.vote));
-            spec.property("agreement", Consensus.agreement(p -> p.decision.isPresent(), p -> p.decision.get()));
+            spec.property("agreement", Consensus.agreement());
             spec.property(
                     "commit validity",
                     (init, now) -> now.forAll(p -> p.decision.isEmpty()
@@ -133,7 +133,7 @@ public final class TwoPhaseCommit extends RoundProcess<TwoPhaseCommit.Vote, TwoP
                             || p.decision.get() == Outcome.COMMIT
                             || init.exists(q -> q.vote == Vote.NO)
                             || now.exists(q -> !now.alive(q))));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decision.isPresent(), p -> p.decision.get()));
+            spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable(
                     "one commits before another",
                     g -> g.exists(p -> p.decision.isPresent() && p.decision.get() == Outcome.COMMIT)

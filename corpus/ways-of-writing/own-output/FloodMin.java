@@ -89,13 +89,13 @@ public final class FloodMin<V extends Comparable<V>> extends RoundProcess<V, V> 
                     g -> g.forAll(p -> !p.decided || g.forAll(q -> p.decision.equals(q.x))));
             spec.invariant("all have decided after round f + 1", g -> g.forAll(p -> p.decided || g.round() <= p.f));
             spec.invariant("values are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.x.equals(p.x))));
-            spec.invariant("validity", Consensus.validity(p -> p.x, p -> p.decided, p -> p.decision));
-            spec.property("agreement", Consensus.agreement(p -> p.decided, p -> p.decision));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decided, p -> p.decision));
-            spec.reachable("all decide", Consensus.allDecided(p -> p.decided));
+            spec.invariant("validity", Consensus.validity(p -> p.x));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+            spec.reachable("all decide", Consensus.allDecided());
             spec.termination("all decide in round f + 1")
                     .from("f rounds are over", g -> g.forAll(p -> g.round() == p.f))
-                    .then("all have decided", Consensus.allDecided(p -> p.decided));
+                    .then("all have decided", Consensus.allDecided());
         }
     }
 }

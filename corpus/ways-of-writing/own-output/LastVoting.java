@@ -176,9 +176,9 @@ public final class LastVoting<V> extends RoundProcess<V, V> {
             spec.invariant(
                     "votes are inputs",
                     (init, now) -> now.forAll(p -> !p.commit || init.exists(q -> q.x.equals(p.vote))));
-            spec.invariant("validity", Consensus.validity(p -> p.x, p -> p.decided, p -> p.decision));
-            spec.property("agreement", Consensus.agreement(p -> p.decided, p -> p.decision));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decided, p -> p.decision));
+            spec.invariant("validity", Consensus.validity(p -> p.x));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("one decides before another", g -> g.exists(p -> p.decided) && g.exists(p -> !p.decided));
             spec.termination("all decide in a good phase")
                     .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
@@ -188,43 +188,33 @@ public final class LastVoting<V> extends RoundProcess<V, V> {
                     .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
                     .then("the coordinator is ready", g -> g.forAll(p -> g.at(p.coord()).ready))
                     .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
-                    .then("all have decided", Consensus.allDecided(p -> p.decided));
+                    .then("all have decided", Consensus.allDecided());
         }
 
         private void theCoordinator(Spec<LastVoting<V>> spec) {
             spec.invariant("only a committed process is ready", g -> g.forAll(p -> !p.ready || p.commit));
-            spec.invariantAfter(
-                    LastVoting.Decide.class, "a phase starts with nobody committed", g -> g.none(p -> p.commit));
-            spec.invariantAfter(
-                    LastVoting.Collect.class, "nobody is ready before the vote is proposed", g -> g.none(p -> p.ready));
-            spec.invariantAfter(
-                    LastVoting.Propose.class,
-                    "nobody is ready before the vote is acknowledged",
-                    g -> g.none(p -> p.ready));
-            spec.invariantAfter(
-                    LastVoting.Acknowledge.class,
-                    "a majority has acknowledged before the coordinator is ready",
-                    g -> g.none(p -> p.ready) || 2 * g.count(p -> p.ts == g.phase() + 1) > g.n());
+            spec.invariant("a phase starts with nobody committed", g -> g.none(p -> p.commit))
+                    .after(LastVoting.Decide.class);
+            spec.invariant("nobody is ready before the vote is proposed", g -> g.none(p -> p.ready))
+                    .after(LastVoting.Collect.class);
+            spec.invariant("nobody is ready before the vote is acknowledged", g -> g.none(p -> p.ready))
+                    .after(LastVoting.Propose.class);
+            spec.invariant("a majority has acknowledged before the coordinator is ready", g -> g.none(p -> p.ready) || 2 * g.count(p -> p.ts == g.phase() + 1) > g.n())
+                    .after(LastVoting.Acknowledge.class);
         }
 
         private void timestamps(Spec<LastVoting<V>> spec) {
             for (Class<?> round : List.of(LastVoting.Collect.class, LastVoting.Decide.class)) {
-                spec.invariantAfter(
-                        round,
-                        "timestamps are of earlier phases after " + round.getSimpleName(),
-                        g -> g.forAll(p -> p.ts <= g.phase()));
+                spec.invariant("timestamps are of earlier phases after " + round.getSimpleName(), g -> g.forAll(p -> p.ts <= g.phase()))
+                        .after(round);
             }
             for (Class<?> round : List.of(LastVoting.Propose.class, LastVoting.Acknowledge.class)) {
-                spec.invariantAfter(
-                        round,
-                        "timestamps are of phases so far after " + round.getSimpleName(),
-                        g -> g.forAll(p -> p.ts <= g.phase() + 1));
-                spec.invariantAfter(
-                        round,
-                        "this phase's timestamp comes with the coordinator's vote after " + round.getSimpleName(),
-                        g -> g.forAll(p -> p.ts <= g.phase()
+                spec.invariant("timestamps are of phases so far after " + round.getSimpleName(), g -> g.forAll(p -> p.ts <= g.phase() + 1))
+                        .after(round);
+                spec.invariant("this phase's timestamp comes with the coordinator's vote after " + round.getSimpleName(), g -> g.forAll(p -> p.ts <= g.phase()
                                 || g.at(p.coord()).commit
-                                        && g.at(p.coord()).vote.equals(p.x)));
+                                        && g.at(p.coord()).vote.equals(p.x)))
+                        .after(round);
             }
         }
     }

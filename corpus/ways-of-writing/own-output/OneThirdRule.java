@@ -83,15 +83,15 @@ public final class OneThirdRule<V extends Comparable<V>> extends RoundProcess<V,
                                     v -> 3 * g.count(p -> p.x.equals(v)) > 2 * g.n()
                                             && g.forAll(p -> !p.decided || p.decision.equals(v))));
             spec.invariant("values are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.x.equals(p.x))));
-            spec.invariant("validity", Consensus.validity(p -> p.x, p -> p.decided, p -> p.decision));
-            spec.property("agreement", Consensus.agreement(p -> p.decided, p -> p.decision));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decided, p -> p.decision));
+            spec.invariant("validity", Consensus.validity(p -> p.x));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("one decides before another", g -> g.exists(p -> p.decided) && g.exists(p -> !p.decided));
             spec.termination("all decide after two good rounds")
                     .when(PerRound.uniformMoreThan(2, 3))
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .when(PerRound.moreThan(2, 3))
-                    .then("all have decided", Consensus.allDecided(p -> p.decided));
+                    .then("all have decided", Consensus.allDecided());
         }
     }
 }

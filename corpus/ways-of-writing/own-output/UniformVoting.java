@@ -111,19 +111,19 @@ public final class UniformVoting<V extends Comparable<V>> extends RoundProcess<V
             spec.invariant(
                     "a vote is for the value held",
                     g -> g.forAll(p -> p.vote.isEmpty() || p.vote.get().equals(p.x)));
-            spec.invariantAfter(
-                    UniformVoting.Decide.class, "a phase starts without votes", g -> g.forAll(p -> p.vote.isEmpty()));
+            spec.invariant("a phase starts without votes", g -> g.forAll(p -> p.vote.isEmpty()))
+                    .after(UniformVoting.Decide.class);
             spec.invariant("values are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.x.equals(p.x))));
-            spec.invariant("validity", Consensus.validity(p -> p.x, p -> p.decided, p -> p.decision));
-            spec.property("agreement", Consensus.agreement(p -> p.decided, p -> p.decision));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decided, p -> p.decision));
+            spec.invariant("validity", Consensus.validity(p -> p.x));
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("one decides before another", g -> g.exists(p -> p.decided) && g.exists(p -> !p.decided));
             spec.termination("all decide after a uniform round")
                     .when(PerRound.uniform())
                     .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .then("all still hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
                     .then("all vote", g -> g.forAll(p -> p.vote.isPresent()))
-                    .then("all have decided", Consensus.allDecided(p -> p.decided));
+                    .then("all have decided", Consensus.allDecided());
         }
     }
 }

@@ -10,6 +10,8 @@ open module dev.earshot.log {
     requires io.netty.transport;
     requires jdk.management;
     requires org.slf4j;
+    requires static io.netty.codec.redis;
+    requires static jdk.net;
     requires static org.jspecify;
 
     exports dev.earshot.log;
@@ -21,6 +23,10 @@ open module dev.earshot.log {
     exports dev.earshot.log.ports to
             dev.earshot.cli;
     exports dev.earshot.log.replica to
+            dev.earshot.cli;
+    exports dev.earshot.log.service.kv to
+            dev.earshot.cli;
+    exports dev.earshot.log.service.resp to
             dev.earshot.cli;
     exports dev.earshot.log.session to
             dev.earshot.cli;

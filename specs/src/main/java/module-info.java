@@ -15,48 +15,49 @@ open module dev.earshot.specs {
     requires static org.jspecify;
     requires static org.slf4j;
 
-    uses dev.earshot.specs.values.FieldLines;
+    uses dev.earshot.specs.engine.values.FieldLines;
 
     exports dev.earshot.specs;
-    exports dev.earshot.specs.api;
     exports dev.earshot.specs.heardof;
     exports dev.earshot.specs.itf;
     exports dev.earshot.specs.lockstep;
     exports dev.earshot.specs.sampling;
     exports dev.earshot.specs.sequence;
     exports dev.earshot.specs.slots;
-    exports dev.earshot.specs.account to
-            dev.earshot.cli,
+    exports dev.earshot.specs.api to
+            dev.earshot.log,
+            dev.earshot.protocols,
+            dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.copies to
+    exports dev.earshot.specs.engine.copies to
             dev.earshot.verifier;
-    exports dev.earshot.specs.diagram to
-            dev.earshot.cli,
-            dev.earshot.verifier;
-    exports dev.earshot.specs.encoding to
+    exports dev.earshot.specs.engine.encoding to
             dev.earshot.cli,
             dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.loading to
+    exports dev.earshot.specs.engine.loading to
             dev.earshot.cli,
             dev.earshot.experiments,
             dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.output to
+    exports dev.earshot.specs.engine.output to
             dev.earshot.cli,
             dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.parameters to
+    exports dev.earshot.specs.engine.parts to
+            dev.earshot.verifier;
+    exports dev.earshot.specs.engine.plumbing to
             dev.earshot.cli,
+            dev.earshot.experiments,
+            dev.earshot.log,
+            dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.parts to
-            dev.earshot.verifier;
-    exports dev.earshot.specs.types to
+    exports dev.earshot.specs.engine.types to
             dev.earshot.cli,
             dev.earshot.log,
             dev.earshot.runtime,
             dev.earshot.verifier;
-    exports dev.earshot.specs.values to
+    exports dev.earshot.specs.engine.values to
             dev.earshot.cli,
             dev.earshot.runtime,
             dev.earshot.verifier;

@@ -21,49 +21,44 @@ open module dev.earshot.verifier {
 
     exports dev.earshot.verifier;
     exports dev.earshot.verifier.bytecode;
-    exports dev.earshot.verifier.bytecode.classes;
-    exports dev.earshot.verifier.counterexample;
-    exports dev.earshot.verifier.diagnosis;
     exports dev.earshot.verifier.explore;
     exports dev.earshot.verifier.explore.answer;
     exports dev.earshot.verifier.explore.question;
-    exports dev.earshot.verifier.formula;
-    exports dev.earshot.verifier.formula.structure;
     exports dev.earshot.verifier.junit;
-    exports dev.earshot.verifier.obligation;
-    exports dev.earshot.verifier.reduction;
     exports dev.earshot.verifier.report;
-    exports dev.earshot.verifier.scope;
-    exports dev.earshot.verifier.session;
-    exports dev.earshot.verifier.smt;
-    exports dev.earshot.verifier.smt.script;
     exports dev.earshot.verifier.store;
-    exports dev.earshot.verifier.transition;
-    exports dev.earshot.verifier.attempts to
+    exports dev.earshot.verifier.verdict;
+    exports dev.earshot.verifier.bytecode.classes to
             dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.constructors to
             dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.order to
             dev.earshot.cli;
-    exports dev.earshot.verifier.cache to
-            dev.earshot.cli;
     exports dev.earshot.verifier.explore.search to
             dev.earshot.cli;
     exports dev.earshot.verifier.explore.termination to
             dev.earshot.cli;
-    exports dev.earshot.verifier.inference to
+    exports dev.earshot.verifier.prove.cache to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.prove.smt to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.refute to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.report.diagram to
             dev.earshot.cli;
     exports dev.earshot.verifier.report.launch to
             dev.earshot.cli;
-    exports dev.earshot.verifier.variation.thresholds to
-            dev.earshot.cli;
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;
+    exports dev.earshot.verifier.variation.thresholds to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.verdict.account to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.verdict.attempts to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.verdict.parameters to
+            dev.earshot.cli;
 
-    uses dev.earshot.verifier.VerificationBackend;
-
-    provides dev.earshot.verifier.VerificationBackend with
-            dev.earshot.verifier.pipeline.PipelineBackend;
-    provides dev.earshot.specs.values.FieldLines with
+    provides dev.earshot.specs.engine.values.FieldLines with
             dev.earshot.verifier.bytecode.classes.FieldLineLocator;
 }

@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
@@ -20,8 +21,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Runs the usual commands once and prints nothing, so that the launcher script can archive the classes they load. */
 final class Rehearsal {
@@ -33,10 +32,7 @@ final class Rehearsal {
         try {
             rehearse(scratch);
         } finally {
-            try (Stream<Path> files = Files.walk(scratch)) {
-                files.sorted(Comparator.reverseOrder())
-                        .forEach(file -> file.toFile().delete());
-            }
+            FolderTree.deleteWhatCanBe(scratch);
         }
     }
 

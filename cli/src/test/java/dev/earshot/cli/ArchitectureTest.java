@@ -1,7 +1,10 @@
 package dev.earshot.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,9 +14,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import java.util.Set;
+import dev.earshot.verifier.report.diagram.SpaceTimeSvg;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.cli", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -21,9 +23,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of("KeyScan$Parts"), Set.of()));
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =
@@ -71,9 +70,7 @@ class ArchitectureTest {
                     "com.sun.source..",
                     "javax.lang.model.element",
                     "javax.net.ssl..",
-                    "javax.tools",
-                    "jdk.net",
-                    "io.netty..");
+                    "javax.tools");
 
     @ArchTest
     static final ArchRule only_two_classes_need_a_compiler = noClasses()
@@ -82,21 +79,6 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javax.tools", "javax.lang.model..", "com.sun.source..");
-
-    @ArchTest
-    static final ArchRule only_the_port_for_redis_clients_sees_netty = noClasses()
-            .that()
-            .resideOutsideOfPackage("dev.earshot.cli.log.resp")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.netty..");
-
-    @ArchTest
-    static final ArchRule the_key_value_service_uses_only_the_api_of_the_log = noClasses()
-            .that()
-            .resideInAnyPackage("dev.earshot.cli.log.kv", "dev.earshot.cli.log.resp")
-            .should()
-            .dependOnClassesThat(resideInAPackage("dev.earshot.log..").and(resideOutsideOfPackage("dev.earshot.log")));
 
     @ArchTest
     static final ArchRule only_the_workbench_serves_http = noClasses()
@@ -111,8 +93,9 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("dev.earshot.cli.ui")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.specs.lockstep..", "dev.earshot.verifier..");
+            .dependOnClassesThat(resideInAnyPackage("dev.earshot.specs.lockstep..", "dev.earshot.verifier..")
+                    // for its style sheet
+                    .and(not(type(SpaceTimeSvg.class))));
 
     @ArchTest
     static final ArchRule only_the_process_exits_and_sees_the_streams_of_the_process = noClasses()

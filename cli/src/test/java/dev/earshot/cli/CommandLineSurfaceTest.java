@@ -3,11 +3,11 @@ package dev.earshot.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.Read;
+import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;

@@ -201,7 +201,7 @@ class ExploreTest {
                 .contains("States first reached, by round")
                 .contains("<th class=\"words\" scope=\"col\">Claim</th>"
                         .replace("class=\"words\" scope=\"col\"", "scope=\"col\" class=\"words\""))
-                .contains("✗ breaks \"agreement\"")
+                .contains("✗ breaks &quot;agreement&quot;")
                 .contains(" states up to symmetry, each at the number of rounds after which it is")
                 .contains("in red a run that breaks a claim")
                 .contains("class=\"node broken\"");

@@ -125,14 +125,15 @@ class FrozenShardsTest {
     @Test
     void they_name_the_command_for_the_simulated_counterexample_that_their_release_gave() throws IOException {
         Path frozen = RELEASE.resolveSibling("0.3.0/shards/failing");
-        String trace = "simulate-MajorityVote-agreement.itf.json";
         copy(frozen);
 
         Ran merged = ran(folder, MERGE);
 
         assertAsReleased(frozen, merged);
-        assertThat(shown(merged).exit()).isEqualTo(1);
-        assertThat(states(folder.resolve("target/earshot").resolve(trace))).isEqualTo(states(frozen.resolve(trace)));
+        assertThat(merged.out()).contains("that release shows it with:");
+        assertThat(shown(merged).err())
+                .as("this release shows no other run in its place")
+                .contains("the rules 0.5 were removed");
     }
 
     @Test

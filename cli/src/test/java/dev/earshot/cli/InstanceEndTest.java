@@ -29,7 +29,7 @@ class InstanceEndTest {
     Path folder;
 
     private Study lastVoting() {
-        return Study.in(folder, "protocol=LastVoting", "n=5", "timeout=300ms", "rules=0.6", "repetitions=1");
+        return Study.in(folder, "protocol=LastVoting", "n=5", "timeout=300ms", "rules=0.8", "repetitions=1");
     }
 
     /** The coordinator decides after three delays, the near followers after four, and p4 after three and its own. */

@@ -94,7 +94,9 @@ class InterruptionTest {
     @Tag("slow")
     @Test
     void what_a_verification_has_decided_is_there_however_it_ends() throws Exception {
-        Files.writeString(Files.createDirectories(folder.resolve("kept")).resolve("earshot.txt"), "an earlier report");
+        Ran.in(folder, "verify", "OneThirdRule", "--out", "kept");
+        Files.deleteIfExists(folder.resolve("kept").resolve(Decided.FILE));
+        assertThat(folder.resolve("kept/earshot.txt")).exists();
         Process process = builder("verify", "TwoPhaseCommit", "--no-cache", "--out", "kept")
                 .redirectOutput(folder.resolve("out").toFile())
                 .start();

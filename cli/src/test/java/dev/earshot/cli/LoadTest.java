@@ -47,12 +47,18 @@ class LoadTest {
 
     @Test
     void messages_signals_and_notices_are_counted_apart() throws IOException {
-        JsonNode cells = json(STEADY + " --set n=5 --set crash=none,p0 --set rules=0.6,0.5")
-                .findValue("cells");
+        JsonNode cells =
+                json(STEADY + " --set n=5 --set crash=none,p0 --set rules=0.8").findValue("cells");
 
         assertThat(messages(cells.get(0))).containsExactly(16, 0, 0);
-        assertThat(messages(cells.get(1))).as("the coordinator is done first").containsExactly(16, 0, 4);
-        assertThat(messages(cells.get(2)).get(1)).isPositive();
+        assertThat(messages(cells.get(1)).get(1)).as("signals").isPositive();
+        assertThat(messages(json(STEADY
+                                        + " --set n=5 --set rules=0.8 --set loss=0.5 --set timeout=20ms --set instances=5 --replace")
+                                .findValue("cells")
+                                .get(0))
+                        .get(2))
+                .as("notices")
+                .isPositive();
     }
 
     @Test

@@ -3,11 +3,11 @@ package dev.earshot.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.log.LogHost;
+import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.specs.net.RawRespClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.reduction.Choice;
-import dev.earshot.verifier.reduction.Flattening;
-import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.reduction.Choice;
+import dev.earshot.verifier.prove.reduction.Flattening;
+import dev.earshot.verifier.prove.reduction.Splitting;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -101,9 +101,7 @@ class ManualExamplesTest {
         };
         try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
             Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
-            Sequent kept = Obligations.of(
-                            Reader.create().read(protocol).orElseThrow().model())
-                    .stream()
+            Sequent kept = Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
                     .filter(it -> it.name().equals("Vote keeps: a decision has two thirds behind it"))
                     .findFirst()
                     .orElseThrow()

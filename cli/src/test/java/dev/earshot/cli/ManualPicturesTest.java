@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.specs.HeardOfSets;
-import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.verifier.report.diagram.RunView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.specs.loading.ClassPathLoader;
-import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.UnlinkedCodeError;
 import dev.earshot.verifier.junit.Earshot;
 import java.io.IOException;
 import java.net.URL;

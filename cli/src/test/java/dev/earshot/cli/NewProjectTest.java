@@ -6,7 +6,7 @@ import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -253,20 +253,14 @@ class NewProjectTest {
     }
 
     @Test
-    void an_older_project_is_told_how_to_prove_every_algorithm_and_to_suit_its_neighbours() throws IOException {
+    void an_older_project_is_told_how_to_prove_every_algorithm() throws IOException {
         String pom = Files.readString(Path.of("src/test/resources/releases/0.9.0/project-akka-pom.xml"));
-        Files.writeString(
-                folder.resolve("pom.xml"),
-                pom.replace(">earshot-akka<", ">earshot-rounds-runtime<")
-                        .replaceFirst("<requireProvedConstructors>.*", "")
-                        .replaceFirst("(?s)(<argLine>.*?</argLine>)(.*?)(<systemPropertyVariables>)", "$2$1$3"));
+        Files.writeString(folder.resolve("pom.xml"), pom.replaceFirst("<requireProvedConstructors>.*", ""));
 
         assertThat(Ran.in(folder, "new", "--upgrade", ".").out())
                 .contains(
                         "Algorithms.beside(MyVote.class).obligations();",
-                        ".requireProvedConstructors() before .obligations()",
-                        "earshot-akka with <type>pom</type>",
-                        "move <argLine>");
+                        ".requireProvedConstructors() before .obligations()");
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.BoundedCheck;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.smt.BoundedCheck;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -107,7 +107,7 @@ class PlantedPremisesTest {
             Protocol<?> protocol = Protocol.of(loader.loadClass("examples." + example), Map.of());
             Reader reader = Reader.create();
             RoundSystem system = AuxiliaryInvariants.added(
-                    reader, protocol, reader.read(protocol).orElseThrow().model(), prover);
+                    reader, protocol, reader.read(protocol).orElseThrow(), prover);
             return Obligations.of(system).stream()
                     .filter(each -> each.alternatives().size() == 1)
                     .map(each -> each.alternatives().get(0))

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.cli.log.resp.RawRespClient;
 import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.specs.net.RawRespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A study says how much the runtime helped, and measures the rounds alone if it is asked to. */
 class RuntimeHelpTest {
-    private static final String PLAIN = "rules: 0.6; to measure the timeout alone, use --set rules=plain";
+    private static final String PLAIN = "rules: 0.8; to measure the timeout alone, use --set rules=plain";
     private static final String FELL_BACK = ": 4 instances fell back to timed rounds";
 
     @TempDir
@@ -77,7 +77,7 @@ class RuntimeHelpTest {
     /** The timeout is below the round trip of 180 ms, so only timed rounds decide. */
     private Study belowTheRoundTrip() {
         return Study.in(folder, "protocol=LastVoting", "n=5", "delay=90ms", "timeout=120ms")
-                .with("rules=0.6", "limit=10s", "repetitions=4");
+                .with("rules=0.8", "limit=10s", "repetitions=4");
     }
 
     private Study lossy() {
@@ -89,9 +89,9 @@ class RuntimeHelpTest {
     void simulated_runs_say_how_many_fell_back() {
         String command = "simulate LastVoting --n 5 --delay 90ms --timeout 120ms --runs 2 --limit 5s --rules ";
 
-        assertThat(Ran.in(folder, (command + "0.6").split(" ")).out())
+        assertThat(Ran.in(folder, (command + "0.8").split(" ")).out())
                 .contains("  fallback: 2 instances fell back to timed rounds\n", " decided=2 ", " fell_back=2");
-        assertThat(Ran.in(folder, (command + "0.6-fallback").split(" ")).out())
+        assertThat(Ran.in(folder, (command + "0.8-fallback").split(" ")).out())
                 .contains(" decided=0 ")
                 .doesNotContain("fallback:", "fell_back");
     }
@@ -181,7 +181,7 @@ class RuntimeHelpTest {
     @Tag("medium")
     @Test
     void claims_change_the_latency_only_through_telling() throws IOException {
-        JsonNode cells = lossy().with("loss=0.7", "rules=plain,0.6 - telling,0.6", "repetitions=30")
+        JsonNode cells = lossy().with("loss=0.7", "rules=plain,0.8 - telling,0.8", "repetitions=30")
                 .cells();
 
         assertThat(cells.get(3).get("instance_latency_ns"))
@@ -198,7 +198,7 @@ class RuntimeHelpTest {
     @ValueSource(strings = {"akka", "processes"})
     void runs_in_real_time_count_them(String engine) throws IOException {
         JsonNode cells = Study.in(folder, "protocol=LastVoting", "n=2", "delay=200ms", "timeout=backoff(5ms, 2, 5s)")
-                .with("rules=0.6", "limit=5m", "repetitions=1", "engine=" + engine)
+                .with("rules=0.8", "limit=5m", "repetitions=1", "engine=" + engine)
                 .cells();
 
         assertThat(cells.at("/0/origins/fell_back").asInt()).isEqualTo(1);
@@ -237,7 +237,7 @@ class RuntimeHelpTest {
 
     @Tag("medium")
     @Test
-    void a_study_of_release_0_7_says_what_it_did_not_count_until_it_is_continued() {
+    void a_study_of_release_0_7_says_what_it_did_not_count() {
         Path study = Repository.root().resolve("cli/src/test/resources/releases/0.7.0/studies/outage");
         String uncounted = " runs did not count where timeouts were changed or rounds held back";
 
@@ -247,17 +247,6 @@ class RuntimeHelpTest {
                 .doesNotContain("overridden=");
         assertThat(folder.resolve("e/report.html")).content().contains(uncounted);
         assertThat(compared("e", "e")).contains(uncounted);
-        assertThat(Ran.in(
-                                folder,
-                                "experiment",
-                                study.resolve("experiment.yaml").toString(),
-                                "--set",
-                                "repetitions=3",
-                                "--out",
-                                "e")
-                        .out())
-                .contains(" fell_back=", " overridden=")
-                .doesNotContain(uncounted);
     }
 
     /** These files are of version 4 of shards and version 5 of the columns. They are never edited. */
@@ -327,6 +316,5 @@ class RuntimeHelpTest {
         Study study = shortBackoff().with("timeout=class:" + Watchful.class.getName(), "warm-up=0");
 
         assertThat(Study.mean(study.cells().get(0))).isLessThan(400);
-        assertThat(study.with("rules=0.7").run("--out", "released").both()).contains("no such timer has run out");
     }
 }

@@ -101,7 +101,7 @@ class SampleAndReplayTest {
         assertThat(folder.resolve("pictures/run.svg"))
                 .content()
                 .startsWith("<svg ")
-                .contains("breaks \"agreement\"");
+                .contains("breaks &quot;agreement&quot;");
     }
 
     @Tag("medium")

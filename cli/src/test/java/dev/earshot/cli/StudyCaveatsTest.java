@@ -57,47 +57,33 @@ class StudyCaveatsTest {
     }
 
     @Test
-    void a_slow_timeout_of_a_stored_study_does_not_win_because_the_fast_ones_end_within_the_warm_up() {
-        Study study =
-                lastVoting().with("crash=p0", "instances=20", "warm-up=2s", "warm-up-rule=within", "repetitions=8");
+    void no_setting_of_a_stored_study_wins_against_one_whose_instances_ended_within_the_warm_up() {
+        Path shards = Repository.root().resolve("cli/src/test/resources/releases/0.8.0/studies/warm-up/shards");
 
-        assertThat(study.with("timeout=20ms,200ms,100s").run("--out", "all").out())
-                .contains("lowest mean latency: cannot tell, since timeout=20ms ended within the warm-up;"
-                        + " too few runs finish: 100s");
-        assertThat(folder.resolve("all/report.html"))
+        assertThat(Ran.in(folder, "merge", shards.toString(), "--out", "e").out())
+                .contains("is that of 0.8.0", "cannot tell, since delay=1ms ended within the warm-up");
+        assertThat(folder.resolve("e/report.html"))
                 .content()
-                .contains("No setting is ranked, since timeout=20ms ended within the warm-up", "cannot tell, since")
+                .contains("cannot tell, since")
                 .doesNotContain("<td>as good");
-
-        study.with("timeout=20ms").run("--out", "fast");
-        study.with("timeout=200ms").run("--out", "slow");
-        assertThat(compared("fast", "slow", "timeout"))
-                .contains("the first ended within the warm-up")
-                .doesNotContain("are needed");
     }
 
     @Test
-    void a_stored_setting_has_the_figures_of_the_slow_runs_that_outlast_the_warm_up_and_is_not_judged_by_them() {
-        Study study = lastVoting()
-                .with("change-at=uniform(0ms, 1s)", "later-delay=20ms", "timeout=200ms")
-                .with("instances=50", "warm-up=400ms", "warm-up-rule=within", "repetitions=40");
+    void a_comparison_does_not_judge_a_setting_that_ends_within_the_warm_up() {
+        Study study = lastVoting().with("compute=1ms", "timeout=1s", "warm-up=60", "repetitions=8");
+        study.with("duration=1s").run("--out", "short");
+        study.with("duration=3s").run("--out", "long");
 
-        assertThat(study.with("delay=1ms,5ms").run("--out", "both").out())
-                .containsPattern("1ms +40 +100 % +[0-9.]+ ")
-                .contains("is that of 0.8.0", "cannot tell, since delay=1ms ended within the warm-up");
-
-        study.with("delay=1ms").run("--out", "fast");
-        study.run("--out", "slow");
-        assertThat(compared("fast", "slow", "delay"))
+        assertThat(compared("short", "long", "duration"))
                 .contains("the first ended within the warm-up")
-                .doesNotContain("better", "worse");
+                .doesNotContain("better", "worse", "are needed");
     }
 
     @Test
     void a_headline_leaves_out_a_setting_whose_rival_ends_within_the_warm_up() {
         lastVoting()
-                .with("crash=p0", "warm-up=2s", "warm-up-rule=within", "repetitions=8")
-                .with("timeout=20ms,200ms", "instances=20,200", "x=timeout")
+                .with("compute=1ms", "timeout=1s", "warm-up=60", "repetitions=8")
+                .with("load=sequential,window(16)", "duration=1s,3s", "x=load")
                 .run("--out", "e");
 
         assertThat(folder.resolve("e/report.html"))

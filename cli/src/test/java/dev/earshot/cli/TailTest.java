@@ -135,7 +135,7 @@ class TailTest {
         assertThat(cells.at("/3/instances").asInt()).isEqualTo(40);
         assertThat(ran(folder, "experiment" + STEADY + " --set warm-up=10 --set warm-up-rule=within")
                         .err())
-                .contains("that leaves nothing to measure, since instances is 10");
+                .contains("removed in 0.10.0; leave warm-up-rule out");
     }
 
     @Test
@@ -200,9 +200,8 @@ class TailTest {
 
     @Test
     @Tag("medium")
-    void runs_without_histograms_say_so_compare_by_throughput_and_gain_them_when_continued() throws IOException {
+    void runs_without_histograms_say_so_and_compare_by_throughput() throws IOException {
         String study = LOSSY + " --set instances=20 --set repetitions=30";
-        Files.writeString(folder.resolve("e.yaml"), "until: p50 within 10%\n");
         cell(study + " --set rules=default --set timeout=5s --set catch-up=first --out slow");
 
         assertThat(merged("0.4.0/shards/medians").out())
@@ -212,9 +211,6 @@ class TailTest {
         assertThat(ran(folder, "experiment compare o slow --ignore timeout --ignore rules --ignore catch-up")
                         .out())
                 .contains("lower throughput", "the runs of o are from before 0.5.0");
-        JsonNode resumed = cell(" e.yaml" + study + " --set timeout=20ms --set rows=instances --out o");
-        assertThat(resumed.at("/instance_latency_ns/count").asInt()).isEqualTo(400);
-        assertThat(resumed.at("/setting/catch-up").asText()).isEqualTo("first");
     }
 
     @Tag("medium")
@@ -299,7 +295,7 @@ class TailTest {
         assertThat(merged("0.5.0/shards/misread").err()).doesNotContain("read ");
         assertThat(folder.resolve("o/report.html")).content().contains("mixed.csv");
         assertThat(ran(folder, "experiment compare o o").out()).contains("settings=4 regressions=0");
-        assertThat(ran(folder, "experiment" + STEADY + " --set rules=0.5 --set delay=measured(mixed.csv,ms)")
+        assertThat(ran(folder, "experiment" + STEADY + " --set delay=measured(mixed.csv,ms)")
                         .err())
                 .contains("add the option 'metric NAME'");
     }

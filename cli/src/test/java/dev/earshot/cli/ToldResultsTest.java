@@ -18,7 +18,6 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -208,20 +207,13 @@ class ToldResultsTest {
 
     @Tag("medium")
     @Test
-    void a_study_of_an_earlier_release_is_uncounted_until_its_runs_are_repeated() throws IOException {
+    void a_study_of_an_earlier_release_is_uncounted() throws IOException {
         Path study = RELEASE.resolve("studies/lossy");
-        String file = study.resolve("experiment.yaml").toString();
 
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
 
         assertThat(merged.out()).contains("  told: unknown, since ", " uncounted=");
         assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", "<td>unknown</td>");
-
-        Ran repeated = Ran.in(folder, "experiment", file, "--set", "repetitions=3", "--out", "e");
-
-        assertThat(repeated.out()).contains("RESULT ").doesNotContain("unknown", "uncounted");
-        assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(0))
-                .contains(",time_series,computed,told,computed_by,told_to,fell_back,overridden,");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */

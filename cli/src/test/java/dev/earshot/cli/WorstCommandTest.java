@@ -41,7 +41,7 @@ class WorstCommandTest {
             value = {
                 "OneThirdRule --n 5 --catch-up first --limit 5s | 2 | worst=stalled",
                 "LastVoting --n 3 --runs 50 --seed -7 --timeout 90ms | 0 | worst=decided schedules=50 blocked=0",
-                "LastVoting --n 3 --runs 20 --vary clocks,timeouts,restarts --delay 400ms --rules 0.6 --limit 20s | 2 | worst=stalled",
+                "LastVoting --n 3 --runs 20 --vary clocks,timeouts,restarts --delay 400ms --rules plain+fallback+telling+quiet --limit 20s | 2 | worst=stalled",
                 "LeaderLease --n 3 --runs 30 | 0 | worst=decided",
                 "PbftView --n 4 --runs 20 --limit 2s --adversary liars(p0) | 2 | worst=blocked",
                 "FloodMin --n 3 -P f=1 --synchronous --delay 200ms --inputs 1,1,1 | 2 | worst=broke-assumption"
@@ -84,7 +84,8 @@ class WorstCommandTest {
     @Tag("medium")
     @Test
     void a_stall_under_load_gives_its_backlog_and_rates() {
-        Ran search = simulate("LastVoting --n 3 --worst --vary load --runs 20 --limit 5s --rules 0.6");
+        Ran search = simulate(
+                "LastVoting --n 3 --worst --vary load --runs 20 --limit 5s --rules plain+fallback+telling+quiet");
 
         assertThat(search.out())
                 .containsPattern(

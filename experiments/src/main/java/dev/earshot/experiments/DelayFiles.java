@@ -72,10 +72,7 @@ final class DelayFiles {
     /** The name of the file, and what was read from it for a group of n. */
     private String summary(String text, int n) {
         DelayFile.Reading reading = reading(text, n);
-        return contents(text).name() + ": " + reading.summary()
-                + (rules == DelayFileRules.RELEASE_0_5
-                        ? "; read as before 0.6.0, so check that a new study reads the same"
-                        : "; options: " + reading.options());
+        return contents(text).name() + ": " + reading.summary() + "; options: " + reading.options();
     }
 
     private Contents contents(String text) {

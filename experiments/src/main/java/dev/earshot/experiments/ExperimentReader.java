@@ -108,8 +108,8 @@ final class ExperimentReader {
                 StoppingRule.ALLOWED);
         LatencyStatistic goal = single("goal", "mean", LatencyStatistic::of, "mean, a quantile such as p99, or gap");
         Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
-        warmsUpWithin = WarmUpRule.WITHIN
-                == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), WarmUpRule::parse, "before or within");
+        warmsUpWithin =
+                WarmUpRule.WITHIN == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), this::warmUpRule, "before");
         Map<Key, List<String>> axes = axes();
         GridAxis x = single(
                 "x",
@@ -149,6 +149,14 @@ final class ExperimentReader {
             }
         }
         return origins;
+    }
+
+    private WarmUpRule warmUpRule(String text) {
+        WarmUpRule rule = WarmUpRule.parse(text);
+        if (rule == WarmUpRule.WITHIN && !isStored) {
+            throw new IllegalArgumentException(WarmUpRule.REMOVED);
+        }
+        return rule;
     }
 
     private static long seed(String text) {

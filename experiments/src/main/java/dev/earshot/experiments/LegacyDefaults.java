@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The defaults that earlier releases had. A study that was stored with one keeps it. */
+/** The defaults that earlier releases had, which give the labels and seeds of the studies that they stored. */
 @NullMarked
 public final class LegacyDefaults {
     /** The keys whose default has changed, each with a former one, the oldest first. */

@@ -10,7 +10,6 @@ import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.UnboundLabelException;
 import dev.earshot.runtime.notation.UserClass;
-import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.lockstep.CodeIdentity;
@@ -181,15 +180,12 @@ public final class Models {
                 : Policies.timeout(text);
     }
 
-    TimeoutPolicy synchronised(TimeoutPolicy timeouts, String text) {
+    Optional<Function<Context, Synchroniser>> synchroniser(String text) {
         return switch (text) {
-            case "default" -> timeouts;
-            case "broadcast" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.broadcast());
-            case "relayed" -> new SynchronisedTimeouts(timeouts, process -> Synchroniser.relayed());
-            default ->
-                own(text, Synchroniser.class)
-                        .<TimeoutPolicy>map(type -> new SynchronisedTimeouts(timeouts, type::make))
-                        .orElse(timeouts);
+            case "default" -> Optional.empty();
+            case "broadcast" -> Optional.of(process -> Synchroniser.broadcast());
+            case "relayed" -> Optional.of(process -> Synchroniser.relayed());
+            default -> own(text, Synchroniser.class).map(type -> type::make);
         };
     }
 

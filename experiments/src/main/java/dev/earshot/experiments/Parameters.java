@@ -9,6 +9,7 @@ import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
+import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
@@ -17,6 +18,7 @@ import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.sim.Simulation;
@@ -34,6 +36,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -45,13 +48,10 @@ public record Parameters(
         Network network,
         Plan plan,
         ClockModel speeds,
-        TimeoutPolicy timeout,
-        Closing closing,
-        CatchUp catchUp,
+        RoundPolicy policy,
         Load load,
         int instances,
         WaitLimit limit,
-        boolean synchronous,
         boolean real,
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
@@ -104,13 +104,10 @@ public record Parameters(
                 network,
                 plan,
                 speeds,
-                timeout,
-                closing,
-                catchUp,
+                policy,
                 load,
                 Math.min(instances, FEW),
                 limit,
-                synchronous,
                 real,
                 sync,
                 suspectAfter,
@@ -139,9 +136,9 @@ public record Parameters(
                 .clocks(drawn.clocks());
         sync.ifPresent(faults::journals);
         meter.ifPresent(faults::metered);
-        boolean likeGroup = meter.isPresent() && !design.former();
+
         Simulation<P> simulation = new Simulation<>(
-                algorithm, n, policy(), faults, random.nextLong(), UnaryOperator.identity(), likeGroup);
+                algorithm, n, policy, faults, random.nextLong(), UnaryOperator.identity(), meter.isPresent());
         suspectAfter.ifPresentOrElse(simulation::suspectAfter, simulation::neverSuspect);
         simulation.plan(drawn.incidents());
         planLater(simulation, drawn);
@@ -157,15 +154,9 @@ public record Parameters(
         }
     }
 
-    /** When its processes close rounds. */
-    public RoundPolicy policy() {
-        RoundPolicy policy = RoundPolicy.of(timeout).withClosing(closing).withCatchUp(catchUp);
-        return synchronous ? policy.acknowledgingSynchrony() : policy;
-    }
-
     /** The rules of the runtime that are switched on. */
     public RuleSet rules() {
-        return RuleSet.of(policy());
+        return RuleSet.of(policy);
     }
 
     /** What the reading of one value needs to know, and what became of it. */
@@ -237,13 +228,12 @@ public record Parameters(
             Plan plan = plan(group, network);
             ClockModel speeds = speeds(group);
             String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
-            TimeoutPolicy chosen = read(Key.TIMEOUT, text -> ProcessTimeouts.parse(text, group, models::timeout));
+            TimeoutPolicy timeout = read(Key.TIMEOUT, text -> ProcessTimeouts.parse(text, group, models::timeout));
             RuleSet rules = Objects.requireNonNullElse(read(Key.RULES, RuleSet::parse), RuleSet.DEFAULT);
-            TimeoutPolicy timer = rules.over(chosen);
-            TimeoutPolicy timeout = read(
+            Optional<Function<Context, Synchroniser>> synchroniser = read(
                     Key.SYNCHRONISER,
-                    text -> models.synchronised(
-                            timer, UserClass.isNamedBy(text) ? text : oneOf(text, "default", "broadcast", "relayed")));
+                    text -> models.synchroniser(
+                            UserClass.isNamedBy(text) ? text : oneOf(text, "default", "broadcast", "relayed")));
             Closing closing = read(Key.CLOSE, Policies::closing);
             CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
             Load load = read(Key.LOAD, LoadNotation::load);
@@ -256,11 +246,10 @@ public record Parameters(
             Optional<Duration> suspectAfter = read(Key.SUSPECT_AFTER, text -> Suspicion.parse(text, rules));
             boolean paired = RunDesign.SHARED.equals(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
-            boolean former = rules.row().equals(RuleSet.RELEASE_0_5.row());
             double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
             InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
-            RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
-            RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text, instances));
+            RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, monitored);
+            RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text));
             if (OF_WORKLOAD.stream().noneMatch(problems::containsKey)) {
                 workload = new Workload(load, instances, limit, design, !engine.equals("simulated"));
             }
@@ -270,6 +259,9 @@ public record Parameters(
             if (!problems.isEmpty() || !fits(n, load, design.mostInstances(instances), duration, limit)) {
                 return null;
             }
+            RoundPolicy closed =
+                    rules.over(RoundPolicy.of(timeout).withClosing(closing).withCatchUp(catchUp));
+            RoundPolicy policy = synchroniser.map(closed::withSynchroniser).orElse(closed);
             return new Parameters(
                     protocol,
                     n,
@@ -277,13 +269,10 @@ public record Parameters(
                     network,
                     plan,
                     speeds,
-                    timeout,
-                    closing,
-                    catchUp,
+                    synchrony.equals("acknowledged") ? policy.acknowledgingSynchrony() : policy,
                     load,
                     instances,
                     new WaitLimit(limit.toNanos(), NamedTimes.of(texts::get).last()),
-                    synchrony.equals("acknowledged"),
                     !engine.equals("simulated"),
                     sync,
                     suspectAfter,

@@ -111,7 +111,10 @@ public final class RequiredKeys {
         int roundsPerPhase = parameters.protocol().roundOrder().perPhase();
         try {
             return IntStream.range(0, n)
-                    .mapToObj(p -> parameters.timeout().forProcess(ModelContext.alone(0, Pid.of(p), n), roundsPerPhase))
+                    .mapToObj(p -> parameters
+                            .policy()
+                            .timeouts()
+                            .forProcess(ModelContext.alone(0, Pid.of(p), n), roundsPerPhase))
                     .anyMatch(timeouts -> FEEDBACK.stream().anyMatch(method -> overrides(timeouts, method)));
         } catch (RefusedException e) {
             throw new BadExperimentException(List.of(String.valueOf(e.getMessage())));

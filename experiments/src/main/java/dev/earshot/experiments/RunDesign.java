@@ -4,18 +4,16 @@ import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.runtime.notation.NamedValues;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How the runs of a setting are drawn and measured.
  *
  * @param warmInstances how many instances of each run are its warm-up
  * @param warmNanos instances proposed before this time are the warm-up
- * @param warmsUpWithin whether the warm-up is as up to release 0.8.0, where it used up {@link Key#INSTANCES}
+ * @param warmsUpWithin whether the warm-up of stored runs has used up {@link Key#INSTANCES}
  * @param paired whether settings share their random numbers
  * @param duration for how many nanoseconds instances are proposed; 0 if their number is given
  * @param end when an instance ends
- * @param former whether runs are made and measured as in release 0.5.0
  * @param monitored the probability with which an instance is monitored
  */
 @NullMarked
@@ -26,7 +24,7 @@ public record RunDesign(
         boolean paired,
         long duration,
         InstanceEnd end,
-        boolean former,
+
         double monitored) {
     /** The value of {@link Key#RANDOM_NUMBERS} that pairs runs. */
     public static final String SHARED = "shared";
@@ -34,23 +32,21 @@ public record RunDesign(
     /** The most instances that a run may have. */
     static final int MAX_INSTANCES = 1_000_000_000;
 
-    /** Reads a warm-up. The instances are null if they are wrong themselves. */
-    RunDesign withWarmUp(String warmUp, @Nullable Integer instances) {
+    /** Reads a warm-up. */
+    RunDesign withWarmUp(String warmUp) {
         if (warmUp.equals("none")) {
             return this;
         }
         if (warmUp.matches("-?[0-9]+")) {
             int count = NamedValues.count(warmUp, 0);
-            if (warmsUpWithin && instances != null && count >= instances) {
-                throw new IllegalArgumentException("that leaves nothing to measure, since instances is " + instances);
-            }
-            return new RunDesign(count, 0, warmsUpWithin, paired, duration, end, former, monitored);
+
+            return new RunDesign(count, 0, warmsUpWithin, paired, duration, end, monitored);
         }
         Duration time = NamedValues.plain(warmUp);
         if (duration > 0 && time.toNanos() >= duration) {
             throw new IllegalArgumentException("that leaves nothing to measure within the duration");
         }
-        return new RunDesign(0, time.toNanos(), warmsUpWithin, paired, duration, end, former, monitored);
+        return new RunDesign(0, time.toNanos(), warmsUpWithin, paired, duration, end, monitored);
     }
 
     /** Whether the instance with this number, counted from 1, and this time of proposal belongs to the warm-up. */
@@ -59,7 +55,7 @@ public record RunDesign(
     }
 
     RunDesign withoutWarmUp() {
-        return new RunDesign(0, 0, warmsUpWithin, paired, duration, end, former, monitored);
+        return new RunDesign(0, 0, warmsUpWithin, paired, duration, end, monitored);
     }
 
     /** Whether runs have a warm-up. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param texts the value of every key, in their order
  * @param origin hashes of the code and the files that it uses
  */
-public record SettingText(String type, List<Argument> arguments, List<String> texts, String warmUpRule, String origin) {
+public record SettingText(String type, List<Argument> arguments, List<String> texts, String origin) {
     /** The value of a parameter of the algorithm. */
     public record Argument(String name, int value) {}
 
@@ -29,7 +29,6 @@ public record SettingText(String type, List<Argument> arguments, List<String> te
                 setting.protocol().type().getName(),
                 arguments,
                 List.copyOf(setting.texts().values()),
-                WarmUpRule.of(setting).word(),
                 origin.toString());
     }
 
@@ -43,8 +42,7 @@ public record SettingText(String type, List<Argument> arguments, List<String> te
                 .map(key ->
                         new SettingLine("", key.word(), List.of(new SettingLine.Value("", texts.get(key.ordinal())))))
                 .toList();
-        Setting setting = Experiment.of(
-                        WarmUpRule.parse(warmUpRule).under(entries), (text, n) -> protocol(models), models)
+        Setting setting = Experiment.of(entries, (text, n) -> protocol(models), models)
                 .settings()
                 .get(0);
         String own = of(setting).origin;

@@ -11,11 +11,15 @@ import org.jspecify.annotations.NullMarked;
 public enum WarmUpRule {
     /** The warm-up comes first, and then as many instances are measured as the key says. */
     BEFORE,
-    /** The warm-up uses up some of these instances, as it did up to release 0.8.0. Stored studies keep this rule. */
+    /** The warm-up uses up some of these instances. Only stored studies of 0.8.0 or before have this rule. */
     WITHIN;
 
     /** The key of a study file that names the rule. */
     public static final String KEY = "warm-up-rule";
+
+    /** Why no run is made with {@link #WITHIN}, and what to do. */
+    public static final String REMOVED = "a warm-up within the instances was removed in 0.10.0; leave " + KEY
+            + " out, and the warm-up comes before them";
 
     /** The rule of a setting. */
     public static WarmUpRule of(Setting setting) {

@@ -14,9 +14,8 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.earshot.runtime.policy.Normal;
-import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import java.util.Set;
+import dev.earshot.specs.engine.plumbing.XmlText;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.experiments", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -24,9 +23,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of("PackedCells"), Set.of()));
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =
@@ -99,10 +95,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.earshot.specs..",
                     "dev.earshot.runtime.(core|member|monitor)..",
                     "dev.earshot.experiments",
                     "dev.earshot.experiments.(file|processes|report|run|tune)")
+            .orShould()
+            .dependOnClassesThat(resideInAPackage("dev.earshot.specs..").and(not(type(XmlText.class))))
             .orShould()
             .dependOnClassesThat(resideInAPackage("dev.earshot.runtime.policy").and(not(type(Normal.class))));
 

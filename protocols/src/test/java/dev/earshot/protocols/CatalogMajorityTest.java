@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.obligation.MajorityObligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.OutputReading;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.OutputReading;
+import dev.earshot.verifier.prove.obligation.MajorityObligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,7 @@ class CatalogMajorityTest {
         Prover prover = new Prover(Settings.USUAL);
         Predicate<ProofObligation> isProved =
                 it -> prover.prove(it.alternatives().get(0)) instanceof Outcome.Proved;
-        return MajorityObligations.of(
-                        reading.read().orElseThrow().model(), output.get(0), new CodePlace("", 0), isProved)
+        return MajorityObligations.of(reading.read().orElseThrow(), output.get(0), new CodePlace("", 0), isProved)
                 .stream()
                 .allMatch(isProved);
     }

@@ -2,7 +2,6 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -148,7 +147,7 @@ final class CatalogProofs {
                     .append(claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf())
                     .append('\n');
         }
-        for (LivenessRequirements liveness : ClaimAccounting.liveness(report)) {
+        for (LivenessRequirements liveness : report.details().liveness()) {
             liveness.remarks()
                     .forEach(remark -> text.append("progress: ").append(remark).append('\n'));
             // the case itself depends on the solver's seed

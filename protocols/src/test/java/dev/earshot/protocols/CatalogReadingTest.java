@@ -38,8 +38,8 @@ class CatalogReadingTest {
         Reading reading = Reader.create().read(protocol);
 
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(protocol, reading.read().orElseThrow().model(), 1, cases / 8);
-        Validator.validate(protocol, reading.orElseThrow().model(), 1, cases / 2);
+        Validator.validate(protocol, reading.read().orElseThrow(), 1, cases / 8);
+        Validator.validate(protocol, reading.orElseThrow(), 1, cases / 2);
     }
 
     @Tag("medium")

@@ -7,15 +7,14 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.constructors.SettableConstants;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.VerdictScopeBuilder;
-import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.verdict.VerdictScope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +52,7 @@ class CatalogScopeTest {
     @MethodSource("entries")
     void no_hypothesis_is_left_unsaid(Entry entry) {
         Protocol<?> protocol = entry.load(4, Map.of());
-        RoundSystem system =
-                Reader.create().read(protocol).system().orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).system().orElseThrow();
         List<ProofObligation> obligations = Obligations.of(system);
         VerdictScopeBuilder scopes = new VerdictScopeBuilder(protocol, system, obligations);
 
@@ -88,7 +86,8 @@ class CatalogScopeTest {
 
     private static List<Sequent> sequents(List<ProofObligation> obligations, String claim) {
         return obligations.stream()
-                .filter(obligation -> obligation.claim().equals(claim) && obligation.kind() != Obligation.Kind.POSSIBLE)
+                .filter(obligation ->
+                        obligation.claim().equals(claim) && obligation.kind() != ProofObligation.Kind.POSSIBLE)
                 .flatMap(obligation -> obligation.alternatives().stream())
                 .toList();
     }

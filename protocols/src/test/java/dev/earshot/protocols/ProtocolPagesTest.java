@@ -3,9 +3,9 @@ package dev.earshot.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.engine.parts.RoundScopedClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.parts.RoundScopedClaim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

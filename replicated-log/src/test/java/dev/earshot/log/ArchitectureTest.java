@@ -1,5 +1,7 @@
 package dev.earshot.log;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,9 +13,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import java.util.Set;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.log", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -24,9 +24,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_list_hides_data = classes().should(new HiddenData(Set.of(), Set.of()));
 
     /** The pattern takes in the root package, which is {@code log}. */
     @ArchTest
@@ -52,6 +49,22 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "scala..", "dev.earshot.log.typed");
+
+    @ArchTest
+    static final ArchRule the_key_value_service_uses_only_the_api_of_the_log = noClasses()
+            .that()
+            .resideInAPackage("dev.earshot.log.service..")
+            .should()
+            .dependOnClassesThat(
+                    resideInAPackage("dev.earshot.log.*..").and(resideOutsideOfPackage("dev.earshot.log.service..")));
+
+    @ArchTest
+    static final ArchRule an_application_needs_neither_that_service_nor_its_optional_library = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.log.service..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.earshot.log.service..", "io.netty.handler.codec.redis", "jdk.net");
 
     @ArchTest
     static void the_shell_is_seen_not_to_be_deterministic(JavaClasses classes) {

@@ -12,9 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.earshot.specs.HiddenData;
 import dev.earshot.specs.InitialisationOrder;
-import java.util.Set;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -26,10 +24,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_list_hides_data =
-            classes().should(new HiddenData(Set.of("DecidedValues"), Set.of("Lies")));
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =

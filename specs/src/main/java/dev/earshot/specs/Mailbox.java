@@ -627,7 +627,9 @@ public final class Mailbox<M> implements Iterable<M> {
      * to round. The mailbox shows the slots as they are, without a copy.
      *
      * @param <M> the messages of the round
+     * @hidden
      */
+    @Internal
     public static final class Incoming<M> {
         private final Mailbox<M> mailbox;
 

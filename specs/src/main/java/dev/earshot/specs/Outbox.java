@@ -1,5 +1,6 @@
 package dev.earshot.specs;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 
 /**
@@ -36,7 +37,9 @@ public interface Outbox<M> {
      * The engine's side of an {@link Outbox}: what one process sent in one round. Reused from round to round.
      *
      * @param <M> the messages of the round
+     * @hidden
      */
+    @Internal
     final class Outgoing<M> implements Outbox<M> {
         // numbers and not an enum: a round stores and compares them several times
         private static final int NOBODY = -1;

@@ -328,7 +328,10 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
      * How large groups, parameters and runs may be. Engines refuse anything larger, so that small multiples of these
      * numbers, such as {@code 3 * in.size()}, are computed without overflow; <em>for all n</em> means all n up to
      * {@link #PROCESSES}.
+     *
+     * @hidden
      */
+    @Internal
     public static final class Limits {
         /** The largest number of processes, 2^24. */
         public static final int PROCESSES = 1 << 24;
@@ -342,7 +345,12 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         private Limits() {}
     }
 
-    /** Tells a watchdog that engines go on calling an author's code, so that many slow calls are not taken for one. */
+    /**
+     * Tells a watchdog that engines go on calling an author's code, so that many slow calls are not taken for one.
+     *
+     * @hidden
+     */
+    @Internal
     public static final class Heartbeat {
         private static final AtomicLong COUNT = new AtomicLong();
 

@@ -1,8 +1,6 @@
 package dev.earshot.specs;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.api.RecordAttachment;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,16 +15,6 @@ public record RoundOrder(int opening, int perPhase) {
     /** The order of a process that has a host. */
     public static RoundOrder of(RoundProcess<?, ?> process) {
         return process.order;
-    }
-
-    /** The order of a list from a released signature; a list without an attached order is one phase. */
-    public static RoundOrder attachedTo(List<?> byPlace) {
-        return RecordAttachment.of(byPlace, RoundOrder.class).orElseGet(() -> new RoundOrder(0, byPlace.size()));
-    }
-
-    /** A copy of the list that carries this order through a released signature. */
-    public <T> List<T> attachTo(List<T> byPlace) {
-        return opening == 0 ? List.copyOf(byPlace) : RecordAttachment.attach(byPlace, this);
     }
 
     /** The number of places. */

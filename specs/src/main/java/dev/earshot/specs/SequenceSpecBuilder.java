@@ -83,7 +83,7 @@ public record SequenceSpecBuilder<P>(Spec<P> spec) {
             List<GoodPhases.Link<P>> links = new ArrayList<>(phases.links());
             links.add(new GoodPhases.Link<>(
                     links.remove(links.size() - 1).conditions(), "the goal is reached", goal, where));
-            Spec<P> one = new Spec<>(spec.phase);
+            Spec<P> one = new Spec<>(spec.phase, spec.order);
             one.terminations.add(new GoodPhases<>(
                     known.size() == 1 ? name : name + " (" + phases.name() + ")",
                     where,

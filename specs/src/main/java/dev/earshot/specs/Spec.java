@@ -1,7 +1,6 @@
 package dev.earshot.specs;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.api.RecordAttachment;
 import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
@@ -61,6 +60,7 @@ public final class Spec<P> {
     final StatementLog log = new StatementLog();
 
     final List<Class<?>> phase;
+    final RoundOrder order;
     Enforced<P> enforced;
     /** Null unless the author has allowed or forbidden telling. */
     TellingStatement telling;
@@ -69,7 +69,18 @@ public final class Spec<P> {
 
     /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
     public Spec(List<Class<?>> phase) {
-        this.phase = RecordAttachment.copyOf(phase);
+        this(phase, new RoundOrder(0, phase.size()));
+    }
+
+    /**
+     * An empty specification of an algorithm with these opening rounds and rounds of a phase.
+     *
+     * @hidden
+     */
+    @Internal
+    public Spec(List<Class<?>> rounds, RoundOrder order) {
+        this.phase = List.copyOf(rounds);
+        this.order = order;
     }
 
     /** Which parameters and n are allowed: a condition on any one process, over its parameters and n(). */
@@ -108,11 +119,7 @@ public final class Spec<P> {
             assumptions.set(
                     place,
                     new Assumption<>(
-                            unique(name),
-                            stated.claim(),
-                            stated.named(),
-                            stated.where(),
-                            RoundOrder.attachedTo(phase).attachTo(places)));
+                            unique(name), stated.claim(), stated.named(), stated.where(), places, order.opening()));
         });
     }
 
@@ -149,16 +156,6 @@ public final class Spec<P> {
         claims.add(stated);
         return new Invariant(
                 rounds -> claims.set(place, new Claim.OfState<>(stated.kind(), name, rounds, claim, stated.where())));
-    }
-
-    /**
-     * Holds after each execution of the round, at the start of the next one.
-     *
-     * @deprecated use {@code invariant(name, claim).after(round)}, which takes several rounds
-     */
-    @Deprecated(since = "0.2.0")
-    public void invariantAfter(Class<?> round, String name, StateClaim<P> claim) {
-        invariant(name, claim).after(round);
     }
 
     private Claim.OfState<P> ofState(Claim.Kind kind, String name, StateClaim<P> claim) {
@@ -364,7 +361,7 @@ public final class Spec<P> {
 
     /** A specification that only collects claims has no rounds. */
     int roundsPerPhase() {
-        return phase.isEmpty() ? 1 : RoundOrder.attachedTo(phase).perPhase();
+        return phase.isEmpty() ? 1 : order.perPhase();
     }
 
     /**
@@ -665,6 +662,7 @@ public final class Spec<P> {
      * @param named the named predicate, which can generate heard-of sets, unless the condition is a plain lambda
      * @param rounds for each round of a phase, whether it applies there; one entry stands for all rounds. A copy of the
      *     list does not know which rounds are opening rounds.
+     * @param opening how many of the {@code rounds} run only once, before the phases
      * @param <P> the processes
      */
     public record Assumption<P>(
@@ -672,16 +670,17 @@ public final class Spec<P> {
             StateClaim<P> claim,
             Optional<RoundPredicate<P>> named,
             StackTraceElement where,
-            List<Boolean> rounds) {
+            List<Boolean> rounds,
+            int opening) {
         /** One that applies in every round. */
         public Assumption(
                 String name, StateClaim<P> claim, Optional<RoundPredicate<P>> named, StackTraceElement where) {
-            this(name, claim, named, where, List.of(true));
+            this(name, claim, named, where, List.of(true), 0);
         }
 
         /** Whether it applies to this round, counted from 0 through all phases. */
         public boolean appliesIn(int round) {
-            return rounds.get(RoundOrder.attachedTo(rounds).place(round));
+            return rounds.get(new RoundOrder(opening, rounds.size() - opening).place(round));
         }
 
         /** Whether it only limits what is altered, so that no timeout can break it and no waiting can keep it. */

@@ -11,7 +11,6 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import java.util.Set;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.specs", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -19,12 +18,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
-
-    @ArchTest
-    static final ArchRule no_list_hides_data = classes()
-            .should(new HiddenData(
-                    Set.of("RecordAttachment$Carrier", "Json$1", "Alterations$1"),
-                    Set.of("RoundOrder", "Spec", "Trace")));
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =
@@ -49,7 +42,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_file_format_knows_jackson = classes()
             .that()
-            .resideOutsideOfPackages("dev.earshot.specs.itf", "dev.earshot.specs.encoding")
+            .resideOutsideOfPackages("dev.earshot.specs.itf", "dev.earshot.specs.engine.encoding")
             .and()
             .haveNameNotMatching(".*\\.(LogbackGate|Log4jGate|Slf4jProvider)")
             .should()
@@ -66,7 +59,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_decoding_of_text_knows_only_its_detector = classes()
             .that()
-            .resideInAPackage("dev.earshot.specs.encoding")
+            .resideInAPackage("dev.earshot.specs.engine.encoding")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.earshot.specs..", "java..", "org.jspecify..", "org.mozilla.universalchardet"));

@@ -1,17 +1,15 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.account.ClaimMessages;
-import dev.earshot.specs.account.ClaimStatus;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.verdict.account.ClaimStatus;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,7 +30,7 @@ public final class ClaimAccounting {
     private ClaimAccounting() {}
 
     /** The claims of a report on code that cannot be read. */
-    public static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
+    public static List<ClaimReport> unread(Protocol<?> protocol, Map<String, Trace> refuting) {
         Map<String, String> kinds = new HashMap<>();
         ClaimStatusTable.of(protocol.spec())
                 .entries()
@@ -49,18 +46,11 @@ public final class ClaimAccounting {
                 new Verdict.Refuted(run, List.of()),
                 "",
                 List.of())));
-        return ReportDetails.of(protocol, asked, Optional.empty(), List.of(), List.of())
-                .attachTo(refuted);
+        return refuted;
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
-    public static List<ClaimReport> claims(
-            Protocol<?> protocol,
-            Set<String> asked,
-            List<ClaimReport> verdicts,
-            Optional<InferenceSummary> inferred,
-            List<LivenessRequirements> liveness,
-            List<TerminationDiagnosis> terminations) {
+    public static List<ClaimReport> claims(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
         ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
         account.select(asked);
         verdicts.forEach(claim -> record(account, claim));
@@ -75,8 +65,7 @@ public final class ClaimAccounting {
                     "",
                     List.of()));
         }
-        return ReportDetails.of(protocol, asked, inferred, liveness, terminations)
-                .attachTo(all);
+        return all;
     }
 
     /** Whether this name asks that no operation fails. */
@@ -84,19 +73,16 @@ public final class ClaimAccounting {
         return claim.equals(Violation.DEFINEDNESS) || claim.equals(Obligations.DEFINEDNESS);
     }
 
-    /** A new account of the report. In one that a program has put together, the kinds tell the author's claims. */
+    /** A new account of the report. */
     public static ClaimStatusTable of(Report report) {
         ClaimStatusTable account = ClaimStatusTable.empty();
-        ReportDetails known = ReportDetails.of(report).orElse(null);
-        if (known != null) {
-            known.stated().forEach(claim -> account.add(claim.name(), claim.kind()));
-            account.select(known.asked());
-            if (known.asked().stream().anyMatch(ClaimAccounting::isDefinedness)) {
-                account.allowNoClaims();
-            }
-        } else {
-            report.claims().forEach(claim -> kindOf(claim).ifPresent(kind -> account.add(claim.name(), kind)));
+        ReportDetails known = report.details();
+        known.stated().forEach(claim -> account.add(claim.name(), claim.kind()));
+        account.select(known.asked());
+        if (known.asked().stream().anyMatch(ClaimAccounting::isDefinedness)) {
+            account.allowNoClaims();
         }
+
         report.claims().forEach(claim -> record(account, claim));
         if (!report.refusals().isEmpty()) {
             account.besides(ClaimStatus.REFUSED);
@@ -104,13 +90,6 @@ public final class ClaimAccounting {
                     .forEach(claim -> account.record(claim.name(), ClaimStatus.REFUSED, "the code cannot be read"));
         }
         return account;
-    }
-
-    private static Optional<ClaimStatusTable.Kind> kindOf(ClaimReport claim) {
-        String id = claim.kind().equals("lemma") ? ClaimStatusTable.Kind.STEP.id() : claim.kind();
-        return Stream.of(ClaimStatusTable.Kind.values())
-                .filter(kind -> kind.id().equals(id))
-                .findFirst();
     }
 
     private static void record(ClaimStatusTable account, ClaimReport claim) {
@@ -137,46 +116,24 @@ public final class ClaimAccounting {
         return report.refusals().isEmpty() && of(report).claimsNothing();
     }
 
-    /** The line that says so, with the likely slip. */
-    public static String nothingClaimed(Report report) {
-        return ReportDetails.of(report)
-                .map(ReportDetails::nothingClaimed)
-                .orElse(ClaimMessages.nothingClaimed(
-                        report.protocol(), "give " + report.className() + " a nested Specification"));
-    }
-
-    /** The names of the code whose claims the specification leaves out. */
-    public static List<String> leftOut(Report report) {
-        return ReportDetails.of(report).map(ReportDetails::leftOut).orElse(List.of());
-    }
-
     /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
     public static String rounds(Report report, ClaimReport claim) {
-        return ReportDetails.of(report)
-                .map(known -> known.rounds().getOrDefault(claim.name(), ""))
-                .orElse("");
+        return report.details().rounds().getOrDefault(claim.name(), "");
     }
 
-    /** Whether the claim is among the {@link Goals}. In a report that a program has put together, its kind tells. */
+    /** Whether the claim is among the {@link Goals}. */
     public static boolean isGoal(Report report, ClaimReport claim) {
-        return ReportDetails.of(report)
-                .map(known -> known.goals().contains(claim.name()))
-                .orElseGet(() -> claim.kind().equals(ClaimStatusTable.Kind.PROPERTY.id())
-                        || claim.kind().equals(ClaimStatusTable.Kind.STEP.id()));
+        return report.details().goals().contains(claim.name());
     }
 
     /** Whether {@code Consensus.claim} has added the claim for the proof of the others. */
     public static boolean isLemmaOfConsensus(Report report, ClaimReport claim) {
-        return ReportDetails.of(report)
-                .filter(known -> known.lemmasOfConsensus().contains(claim.name()))
-                .isPresent();
+        return report.details().lemmasOfConsensus().contains(claim.name());
     }
 
     /** Whether the claim is made only of results that processes compute themselves, and not of told ones. */
     public static boolean isOnlyOfComputedResults(Report report, ClaimReport claim) {
-        return ReportDetails.of(report)
-                .filter(known -> known.ofComputedResults().contains(claim.name()))
-                .isPresent();
+        return report.details().ofComputedResults().contains(claim.name());
     }
 
     /** Whether inference has found the claim, now or for a lemma file. Such a claim has no source file. */
@@ -184,31 +141,20 @@ public final class ClaimAccounting {
         return claim.where().file().equals("inferred");
     }
 
-    /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
-    public static Optional<InferenceSummary> inferred(Report report) {
-        return ReportDetails.of(report).flatMap(ReportDetails::inferred);
-    }
-
     /** Another reading of the report's protocol, with the lemmas that the verification has inferred or loaded. */
     public static RoundSystem withLemmas(Report report, RoundSystem system) {
-        return inferred(report).map(it -> it.addLemmas().apply(system)).orElse(system);
+        return report.details()
+                .inferred()
+                .map(it -> it.addLemmas().apply(system))
+                .orElse(system);
     }
 
     /** Whether the claim is unknown only because the verification does not examine it beside a refutation. */
     public static boolean isUnexamined(Report report, ClaimReport claim) {
-        return inferred(report)
+        return report.details()
+                .inferred()
                 .filter(it -> it.unexamined().contains(claim.name()))
                 .isPresent();
-    }
-
-    /** What the proved termination claims need of a real network, in the order stated. */
-    public static List<LivenessRequirements> liveness(Report report) {
-        return ReportDetails.of(report).map(ReportDetails::liveness).orElse(List.of());
-    }
-
-    /** Whether more good rounds would help the refuted terminations, in the order stated; empty unless that was asked. */
-    public static List<TerminationDiagnosis> terminations(Report report) {
-        return ReportDetails.of(report).map(ReportDetails::terminations).orElse(List.of());
     }
 
     /** The report as a verification gives it that takes everything from the cache. */
@@ -221,14 +167,14 @@ public final class ClaimAccounting {
                 it.rounds(),
                 it.relations(),
                 it.refusals(),
-                ReportDetails.of(it).orElseThrow().attachTo(claims),
-                it.notes(),
+                claims,
                 it.validation(),
                 it.explored(),
                 it.stoppedByClock(),
                 it.environment(),
                 it.secondOpinion(),
-                Duration.ZERO);
+                Duration.ZERO,
+                it.details());
     }
 
     private static ClaimReport asCached(ClaimReport it) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 
@@ -15,8 +16,10 @@ public final class Disagreement extends AssertionError {
      * @param protocol as it ran, with its parameters
      * @param claim the name of the claim, as reports show it
      * @param trace an executed run from an initial state in which it is false
+     * @hidden
      */
-    Disagreement(Protocol<?> protocol, String claim, Trace trace) {
+    @Internal
+    public Disagreement(Protocol<?> protocol, String claim, Trace trace) {
         super("\"" + claim + "\" of " + protocol.name() + " is proved for all n, but a run of the code among "
                 + trace.schedule().n() + " processes, executed in lock-step, breaks it;"
                 + " this is a bug in Earshot, so rely on neither result; please report it with the run\n"

@@ -1,7 +1,7 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

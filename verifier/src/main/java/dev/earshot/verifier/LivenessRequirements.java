@@ -54,14 +54,14 @@ public record LivenessRequirements(
 
     /** What this claim of the report needs, if it is a proved termination claim. */
     public static Optional<LivenessRequirements> of(Report report, Report.ClaimReport claim) {
-        return ClaimAccounting.liveness(report).stream()
+        return report.details().liveness().stream()
                 .filter(it -> it.claim.equals(claim.name()))
                 .findFirst();
     }
 
     /** The warnings of all claims of the report. */
     public static List<Warning> warningsOf(Report report) {
-        return ClaimAccounting.liveness(report).stream()
+        return report.details().liveness().stream()
                 .flatMap(it -> it.warnings.stream())
                 .toList();
     }

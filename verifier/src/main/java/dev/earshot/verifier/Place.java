@@ -1,5 +1,8 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.logic.transition.CodePlace;
+
 /**
  * A line of the author's code.
  *
@@ -12,6 +15,23 @@ public record Place(String className, String file, int line) {
     public static Place of(StackTraceElement frame) {
         return new Place(
                 frame.getClassName(), frame.getFileName() == null ? "" : frame.getFileName(), frame.getLineNumber());
+    }
+
+    /**
+     * A place in the code of the protocol with this class.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Place of(String className, CodePlace where) {
+        String home = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        if (where.packageName() == null || where.packageName().equals(home)) {
+            return new Place(className, where.file(), where.line());
+        }
+        // code of another package: a base class, a helper, or a claim of the library
+        String type = where.file().replaceFirst("\\.[^.]*$", "");
+        return new Place(
+                where.packageName().isEmpty() ? type : where.packageName() + "." + type, where.file(), where.line());
     }
 
     /** As in {@code LastVoting.java:31}. */

@@ -3,7 +3,7 @@ package dev.earshot.verifier;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.api.RecordAttachment;
-import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.scope.Premise;
-import dev.earshot.verifier.scope.VerdictScope;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.Premise;
+import dev.earshot.verifier.verdict.VerdictScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +15,6 @@ import java.util.Optional;
 /**
  * All that one verification found out about one protocol.
  *
- * <p>A report that is built from a copy of {@code claims()} no longer knows which claims were selected or what was
- * inferred, so its exit code can differ. With a copy of {@code notes()}, a summary shows all notes.
  *
  * @param protocol the simple name of its class
  * @param className the name of its class
@@ -24,7 +22,6 @@ import java.util.Optional;
  * @param relations the relations read from its code, as text; empty if the code was refused
  * @param refusals why the code could not be read; if there is one, the claims are only those that a run refutes
  * @param claims in the order stated
- * @param notes what a reader should know besides: branches that are never taken, assumptions that are not needed
  * @param validation how the relations were compared with the running code
  * @param explored the small groups whose runs were used to cross-check the proofs; empty if nothing is proved
  * @param stoppedByClock how many solver checks timed out before using up their effort
@@ -38,29 +35,36 @@ public record Report(
         String relations,
         List<Refusal> refusals,
         List<ClaimReport> claims,
-        List<String> notes,
         Validation validation,
         List<Explored> explored,
         int stoppedByClock,
         Map<String, String> environment,
         Optional<SecondOpinion> secondOpinion,
-        Duration time) {
-    /**
-     * How many random cases were compared with the running code.
-     *
-     * @deprecated use {@code validation().random()}
-     */
-    @Deprecated(since = "0.2.0")
-    public int validationCases() {
-        return validation.random();
-    }
+        Duration time,
+        ReportDetails details) {
 
     /**
      * What was {@linkplain Verifier#inferring inferred}, as Java for {@code specify}; empty if nothing was. Each
      * inferred invariant is also among the claims, with its verdict.
      */
     public List<String> inferred() {
-        return ClaimAccounting.inferred(this).map(InferenceSummary::statements).orElse(List.of());
+        return details.inferred().map(InferenceSummary::statements).orElse(List.of());
+    }
+
+    /** What a reader should know besides: branches that are never taken, assumptions that are not needed. */
+    public List<String> notes() {
+        return details.notes().all();
+    }
+
+    /**
+     * What Earshot's own renderers need besides.
+     *
+     * @hidden
+     */
+    @Internal
+    @Override
+    public ReportDetails details() {
+        return details;
     }
 
     /** One round: the simple name of its class, and the line where its {@code update} begins. */
@@ -92,8 +96,13 @@ public record Report(
             missed = List.copyOf(missed);
         }
 
-        /** What a reader should know of it. */
-        List<String> notes() {
+        /**
+         * What a reader should know of it.
+         *
+         * @hidden
+         */
+        @Internal
+        public List<String> notes() {
             List<String> notes = new ArrayList<>();
             if (!missed.isEmpty()) {
                 notes.add(missed.size() + " of " + ways
@@ -205,12 +214,16 @@ public record Report(
     public record ObligationReport(
             String name, Place where, Verdict verdict, long effort, Duration time, boolean cached) {}
 
-    /** Copies the collections. */
+    /**
+     * Copies the collections.
+     *
+     * @hidden
+     */
+    @Internal
     public Report {
         rounds = List.copyOf(rounds);
         refusals = List.copyOf(refusals);
-        claims = RecordAttachment.copyOf(claims);
-        notes = RecordAttachment.copyOf(notes);
+        claims = List.copyOf(claims);
         explored = List.copyOf(explored);
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     }

@@ -1,13 +1,13 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.TellingStatement;
-import dev.earshot.specs.account.ClaimMessages;
-import dev.earshot.specs.account.ClaimStatusTable;
-import dev.earshot.specs.api.RecordAttachment;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.UncheckedClaims;
-import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.account.ClaimMessages;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a verification knows besides the components of its {@link Report}.
+ * What a verification knows besides the results that a {@link Report} shows to programs.
  *
  * @param stated the claims that the author wrote
  * @param asked the selected claims; empty for all
@@ -26,9 +26,12 @@ import org.jspecify.annotations.NullMarked;
  * @param ofComputedResults the claims that the author has excepted from told results
  * @param leftOut the code whose claims the specification leaves out
  * @param nothingClaimed what to tell an author who claims nothing
+ * @hidden
  */
+@Internal
 @NullMarked
-record ReportDetails(
+public record ReportDetails(
+        ReportNotes notes,
         List<ClaimStatusTable.Entry> stated,
         Set<String> asked,
         Map<String, String> rounds,
@@ -40,9 +43,11 @@ record ReportDetails(
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness,
         List<TerminationDiagnosis> terminations) {
-    static ReportDetails of(
+    /** The details of a verification of the protocol. */
+    public static ReportDetails of(
             Protocol<?> protocol,
             Set<String> asked,
+            ReportNotes notes,
             Optional<InferenceSummary> inferred,
             List<LivenessRequirements> liveness,
             List<TerminationDiagnosis> terminations) {
@@ -53,6 +58,7 @@ record ReportDetails(
         stated.forEach(claim -> rounds.put(claim.name(), ClaimMessages.rounds(protocol.spec(), claim.name())));
         String nothingClaimed = stated.isEmpty() ? ClaimMessages.nothingClaimed(protocol) : "";
         return new ReportDetails(
+                notes,
                 stated,
                 Set.copyOf(asked),
                 rounds,
@@ -67,15 +73,5 @@ record ReportDetails(
                 inferred,
                 List.copyOf(liveness),
                 List.copyOf(terminations));
-    }
-
-    /** Empty for a report that a program has put together. */
-    static Optional<ReportDetails> of(Report report) {
-        return RecordAttachment.of(report.claims(), ReportDetails.class);
-    }
-
-    /** The claims for a report with these details. */
-    List<ClaimReport> attachTo(List<ClaimReport> claims) {
-        return RecordAttachment.attach(claims, this);
     }
 }

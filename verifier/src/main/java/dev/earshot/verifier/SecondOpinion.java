@@ -1,10 +1,10 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.api.RecordAttachment;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.SecondSolver.Answer;
-import dev.earshot.verifier.smt.ProofEvidence;
-import dev.earshot.verifier.smt.script.ClauseDerivation;
-import dev.earshot.verifier.smt.script.Script;
+import dev.earshot.verifier.prove.smt.ProofEvidence;
+import dev.earshot.verifier.prove.smt.script.ClauseDerivation;
+import dev.earshot.verifier.prove.smt.script.Script;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,12 +17,15 @@ import java.util.stream.IntStream;
  * What a second solver says of the proofs.
  *
  * @param solver its name
- * @param opinions one for each obligation that was proved; a copy of this list loses the counts of derived clauses
+ * @param opinions one for each obligation that was proved
+ * @param derived how many of the clauses that the proofs used were derived by the kernel; a clause counts once in each
+ *     part
+ * @param notDerived how many of them were not derived; no proof with such a clause is confirmed
  */
-public record SecondOpinion(String solver, List<Opinion> opinions) {
+public record SecondOpinion(String solver, List<Opinion> opinions, int derived, int notDerived) {
     /** Copies the list. */
     public SecondOpinion {
-        opinions = RecordAttachment.copyOf(opinions);
+        opinions = List.copyOf(opinions);
     }
 
     /** Whether the second solver confirms the proof. */
@@ -87,38 +90,27 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
         return opinions.stream().mapToInt(Opinion::quantified).sum();
     }
 
-    /** How many of the clauses that the proofs used were derived by the kernel; a clause counts once in each part. */
-    public int derived() {
-        return RecordAttachment.of(opinions, Clauses.class)
-                .map(Clauses::derived)
-                .orElse(0);
-    }
-
-    /** How many of them were not derived. No proof with such a clause is confirmed. */
-    public int notDerived() {
-        return RecordAttachment.of(opinions, Clauses.class)
-                .map(Clauses::notDerived)
-                .orElse(0);
-    }
-
-    private record Clauses(int derived, int notDerived) {}
-
-    private static List<Opinion> counted(List<Opinion> opinions, int derived, int notDerived) {
-        return RecordAttachment.attach(opinions, new Clauses(derived, notDerived));
-    }
-
-    /** The opinions of one solver as one. */
-    static SecondOpinion joined(String solver, List<SecondOpinion> all) {
+    /**
+     * The opinions of one solver as one.
+     *
+     * @hidden
+     */
+    @Internal
+    public static SecondOpinion joined(String solver, List<SecondOpinion> all) {
         return new SecondOpinion(
                 solver,
-                counted(
-                        all.stream().flatMap(it -> it.opinions().stream()).toList(),
-                        all.stream().mapToInt(SecondOpinion::derived).sum(),
-                        all.stream().mapToInt(SecondOpinion::notDerived).sum()));
+                all.stream().flatMap(it -> it.opinions().stream()).toList(),
+                all.stream().mapToInt(SecondOpinion::derived).sum(),
+                all.stream().mapToInt(SecondOpinion::notDerived).sum());
     }
 
-    /** What the solver says of one proof: of its parts, and of the ground steps that derive their clauses. */
-    static SecondOpinion of(SecondSolver solver, String obligation, ProofEvidence evidence)
+    /**
+     * What the solver says of one proof: of its parts, and of the ground steps that derive their clauses.
+     *
+     * @hidden
+     */
+    @Internal
+    public static SecondOpinion of(SecondSolver solver, String obligation, ProofEvidence evidence)
             throws InterruptedException {
         List<String> scripts = evidence.scripts();
         Map<String, Answer> answers = new HashMap<>();
@@ -151,7 +143,7 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
                         .filter(it -> answers.get(it) == Answer.SATISFIABLE)
                         .toList());
         int derived = evidence.derivations().size() - ofClauses.size();
-        return new SecondOpinion(solver.name(), counted(List.of(opinion), derived, ofClauses.size()));
+        return new SecondOpinion(solver.name(), List.of(opinion), derived, ofClauses.size());
     }
 
     private record Doubt(Outcome outcome, String why) {}

@@ -1,5 +1,6 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -134,16 +135,6 @@ public sealed interface Verdict {
             this(why, held, leaf, "");
         }
 
-        /**
-         * The largest n such that the claim holds for all n from 2 up to it; 1 if none is known.
-         *
-         * @deprecated use {@link #held}
-         */
-        @Deprecated(since = "0.2.0")
-        public int heldUpTo() {
-            return held.filter(it -> it.from() <= 2).map(Held::to).orElse(1);
-        }
-
         @Override
         public String strength() {
             return held.filter(it -> it.to() > 1)
@@ -194,8 +185,13 @@ public sealed interface Verdict {
             further = List.copyOf(further);
         }
 
-        /** What lies within both. */
-        Held meet(Held other) {
+        /**
+         * What lies within both.
+         *
+         * @hidden
+         */
+        @Internal
+        public Held meet(Held other) {
             return new Held(
                     Math.max(from, other.from),
                     Math.min(to, other.to),

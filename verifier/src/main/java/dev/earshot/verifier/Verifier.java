@@ -1,15 +1,17 @@
 package dev.earshot.verifier;
 
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.UncheckedClaims;
-import dev.earshot.verifier.attempts.AttemptTrace;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.pipeline.Verifications;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +24,7 @@ import java.util.function.Function;
  * for each false claim.
  */
 public final class Verifier {
-    private final VerificationBackend backend = VerificationBackend.load();
-    private final VerificationBackend.Setup setup;
+    private final VerificationSetup setup;
     private final Set<VerificationScheduler> running = ConcurrentHashMap.newKeySet();
     private volatile boolean isCancelled;
 
@@ -39,39 +40,23 @@ public final class Verifier {
 
     /** A verifier with these options that reuses the results in the store. */
     public Verifier(Options options, Progress progress, Reader reader, ProofStore store) {
-        this(new VerificationBackend.Setup(
-                options,
-                progress,
-                reader,
-                store,
-                Optional.empty(),
-                VerificationBackend.InferenceMode.SUGGEST,
-                Optional.empty()));
-    }
-
-    /**
-     * A verifier with these options that reuses the results in the store.
-     *
-     * @deprecated use {@link #Verifier(Options, Progress, Reader, ProofStore)}
-     */
-    @Deprecated(since = "0.2.0")
-    public Verifier(Options options, Progress progress, Reader reader, dev.earshot.verifier.ProofStore store) {
-        this(options, progress, reader, store.current());
+        this(new VerificationSetup(
+                options, progress, reader, store, Optional.empty(), InferenceMode.SUGGEST, Optional.empty()));
     }
 
     /** A verifier that proves everything anew and asks a second solver about every proof. */
     public Verifier(Options options, Progress progress, Reader reader, SecondSolver second) {
-        this(new VerificationBackend.Setup(
+        this(new VerificationSetup(
                 options,
                 progress,
                 reader,
                 ProofStore.none(),
                 Optional.of(second),
-                VerificationBackend.InferenceMode.SUGGEST,
+                InferenceMode.SUGGEST,
                 Optional.empty()));
     }
 
-    private Verifier(VerificationBackend.Setup setup) {
+    private Verifier(VerificationSetup setup) {
         this.setup = setup;
     }
 
@@ -84,7 +69,7 @@ public final class Verifier {
      * @see Report#inferred()
      */
     public Verifier inferring(boolean infers) {
-        return in(infers ? VerificationBackend.InferenceMode.PROVE : VerificationBackend.InferenceMode.OFF);
+        return in(infers ? InferenceMode.PROVE : InferenceMode.OFF);
     }
 
     /**
@@ -94,11 +79,11 @@ public final class Verifier {
      */
     @Internal
     public Verifier assumingOthers() {
-        return in(VerificationBackend.InferenceMode.OTHERS_GIVEN);
+        return in(InferenceMode.OTHERS_GIVEN);
     }
 
-    private Verifier in(VerificationBackend.InferenceMode mode) {
-        return new Verifier(new VerificationBackend.Setup(
+    private Verifier in(InferenceMode mode) {
+        return new Verifier(new VerificationSetup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
@@ -117,7 +102,7 @@ public final class Verifier {
      */
     @Internal
     public Verifier diagnosing() {
-        return new Verifier(new VerificationBackend.Setup(
+        return new Verifier(new VerificationSetup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
@@ -142,13 +127,13 @@ public final class Verifier {
      * @since 0.6.0
      */
     public Verifier withLemmas(Path folder, boolean saves) {
-        return new Verifier(new VerificationBackend.Setup(
+        return new Verifier(new VerificationSetup(
                 setup.options(),
                 setup.progress(),
                 setup.reader(),
                 setup.store(),
                 setup.second(),
-                VerificationBackend.InferenceMode.PROVE,
+                InferenceMode.PROVE,
                 Optional.of(new LemmaDirectory(folder, saves)),
                 setup.diagnoses()));
     }
@@ -192,9 +177,11 @@ public final class Verifier {
      *
      * @return what the comparison left open, as notes
      * @throws AssertionError if they differ: an error of the reader, not of the protocol
+     * @hidden
      */
+    @Internal
     public List<String> validate(Protocol<?> protocol, Reading reading) {
-        return scheduled(scheduler -> backend.validate(protocol, reading, setup, scheduler));
+        return scheduled(scheduler -> Verifications.validate(protocol, reading, setup, scheduler));
     }
 
     /**
@@ -207,14 +194,11 @@ public final class Verifier {
      */
     @Internal
     public boolean admitsProofOfAll(Protocol<?> protocol) {
-        return scheduled(scheduler -> backend.admitsProofOfAll(protocol, setup, scheduler));
+        return scheduled(scheduler -> Verifications.admitsProofOfAll(protocol, setup, scheduler));
     }
 
     private <R> R scheduled(Function<VerificationScheduler, R> work) {
-        VerificationScheduler scheduler = new VerificationScheduler(
-                setup.options().threads(),
-                setup.progress()::at,
-                new AttemptTrace(setup.progress().attempts()));
+        VerificationScheduler scheduler = setup.scheduler();
         running.add(scheduler);
         try (scheduler) {
             if (isCancelled) {
@@ -228,6 +212,6 @@ public final class Verifier {
 
     private Report verified(Protocol<?> protocol, Set<String> claims) {
         UncheckedClaims.refuse(protocol);
-        return scheduled(scheduler -> backend.verify(protocol, claims, setup, scheduler));
+        return scheduled(scheduler -> Verifications.verify(protocol, claims, setup, scheduler));
     }
 }

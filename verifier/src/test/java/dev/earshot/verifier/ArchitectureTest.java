@@ -1,18 +1,29 @@
 package dev.earshot.verifier;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.earshot.specs.HiddenData;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.earshot.specs.InitialisationOrder;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 
 @ArchTag("medium")
 @AnalyzeClasses(packages = "dev.earshot.verifier", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -21,27 +32,59 @@ class ArchitectureTest {
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
 
-    @ArchTest
-    static final ArchRule no_list_hides_data = classes()
-            .should(new HiddenData(
-                    Set.of(),
-                    Set.of(
-                            "TransitionSystem",
-                            "RoundSystem",
-                            "StatedClaim",
-                            "Obligation",
-                            "ProofObligation",
-                            "Report",
-                            "ReportDetails",
-                            "Reading",
-                            "ReadingTrace",
-                            "ReportNotes",
-                            "SecondOpinion",
-                            "Exploration$Summary")));
+    /** From the top. A stage is a package with its subpackages, or some that stand side by side. */
+    private static final List<DescribedPredicate<JavaClass>> STAGES = List.of(
+            stage("junit", "variation"),
+            belongToAnyOf(Verifier.class),
+            stage("report"),
+            stage("pipeline"),
+            resideInAPackage("dev.earshot.verifier").and(not(belongToAnyOf(Verifier.class))),
+            stage("infer"),
+            stage("refute"),
+            stage("explore"),
+            stage("validation"),
+            stage("prove"),
+            stage("bytecode"),
+            stage("logic", "verdict", "store"));
 
     @ArchTest
-    static final ArchRule packages_are_free_of_cycles =
-            slices().matching("dev.earshot.(**)").should().beFreeOfCycles();
+    static final ArchRule a_stage_uses_only_those_below_it = layered(STAGES);
+
+    @ArchTest
+    static void two_stages_in_the_wrong_order_are_seen(JavaClasses classes) {
+        List<DescribedPredicate<JavaClass>> swapped = new ArrayList<>(STAGES);
+        Collections.swap(swapped, 5, 6);
+
+        assertThat(layered(swapped).evaluate(classes).hasViolation()).isTrue();
+    }
+
+    @ArchTest
+    static void packages_are_free_of_cycles_below_the_entry_point(JavaClasses classes) {
+        slices().matching("dev.earshot.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(classes.that(not(belongToAnyOf(Verifier.class))));
+    }
+
+    private static DescribedPredicate<JavaClass> stage(String... packages) {
+        return resideInAnyPackage(Stream.of(packages)
+                .map(name -> "dev.earshot.verifier." + name + "..")
+                .toArray(String[]::new));
+    }
+
+    private static ArchRule layered(List<DescribedPredicate<JavaClass>> stages) {
+        LayeredArchitecture rule = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        List<String> above = new ArrayList<>();
+        for (DescribedPredicate<JavaClass> stage : stages) {
+            String name = stage.getDescription();
+            var users = rule.layer(name).definedBy(stage).whereLayer(name);
+            rule = above.isEmpty()
+                    ? users.mayNotBeAccessedByAnyLayer()
+                    : users.mayOnlyBeAccessedByLayers(above.toArray(String[]::new));
+            above.add(name);
+        }
+        return rule.ensureAllClassesAreContainedInArchitecture();
+    }
 
     @ArchTest
     static final ArchRule the_verifier_does_not_know_the_runtime_or_the_protocols = noClasses()
@@ -58,50 +101,51 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_logic_knows_only_java = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.formula")
+            .resideInAPackage("dev.earshot.verifier.logic.formula")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.formula", "dev.earshot.specs.api", "java..", "org.jspecify..");
+                    "dev.earshot.verifier.logic.formula", "dev.earshot.specs.api", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_kernel_knows_only_the_logic = classes()
             .that()
-            .resideInAPackage("dev.earshot.verifier.reduction.kernel")
+            .resideInAPackage("dev.earshot.verifier.prove.reduction.kernel")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.earshot.verifier.reduction.kernel",
-                    "dev.earshot.verifier.formula",
+                    "dev.earshot.verifier.prove.reduction.kernel",
+                    "dev.earshot.verifier.logic.formula",
                     "java..",
                     "org.jspecify..");
 
     @ArchTest
     static final ArchRule graphs_know_nothing_of_algorithms = classes()
             .that()
-            .resideInAPackage("dev.earshot.verifier.graph")
+            .resideInAPackage("dev.earshot.verifier.logic.graph")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.verifier.graph", "java..", "org.jspecify..");
+            .resideInAnyPackage("dev.earshot.verifier.logic.graph", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_trace_of_attempts_knows_nothing_of_the_verifier = classes()
             .that()
-            .resideInAPackage("dev.earshot.verifier.attempts")
+            .resideInAPackage("dev.earshot.verifier.verdict.attempts")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.verifier.attempts", "dev.earshot.specs.api", "java..", "org.jspecify..");
+            .resideInAnyPackage(
+                    "dev.earshot.verifier.verdict.attempts", "dev.earshot.specs.api", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_reduction_knows_only_the_logic = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.reduction..")
+            .resideInAPackage("dev.earshot.verifier.prove.reduction..")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.reduction..",
-                    "dev.earshot.verifier.reduction.kernel",
-                    "dev.earshot.verifier.formula..",
+                    "dev.earshot.verifier.prove.reduction..",
+                    "dev.earshot.verifier.prove.reduction.kernel",
+                    "dev.earshot.verifier.logic.formula..",
                     "dev.earshot.specs.api",
                     "java..",
                     "org.jspecify..");
@@ -109,22 +153,22 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_solver_knows_only_logic_and_reduction = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.smt..")
+            .resideInAPackage("dev.earshot.verifier.prove.smt..")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.smt..",
-                    "dev.earshot.verifier.attempts",
-                    "dev.earshot.verifier.cache",
-                    "dev.earshot.verifier.reduction.encoding",
-                    "dev.earshot.verifier.reduction.instances",
-                    "dev.earshot.verifier.reduction.schemes",
-                    "dev.earshot.verifier.reduction.lemmas",
-                    "dev.earshot.verifier.reduction.normal",
-                    "dev.earshot.verifier.reduction",
-                    "dev.earshot.verifier.reduction.derivation",
-                    "dev.earshot.verifier.reduction.kernel",
-                    "dev.earshot.verifier.formula..",
+                    "dev.earshot.verifier.prove.smt..",
+                    "dev.earshot.verifier.verdict.attempts",
+                    "dev.earshot.verifier.store",
+                    "dev.earshot.verifier.prove.reduction.encoding",
+                    "dev.earshot.verifier.prove.reduction.instances",
+                    "dev.earshot.verifier.prove.reduction.schemes",
+                    "dev.earshot.verifier.prove.reduction.lemmas",
+                    "dev.earshot.verifier.prove.reduction.normal",
+                    "dev.earshot.verifier.prove.reduction",
+                    "dev.earshot.verifier.prove.reduction.derivation",
+                    "dev.earshot.verifier.prove.reduction.kernel",
+                    "dev.earshot.verifier.logic.formula..",
                     "com.microsoft.z3..",
                     "tools.aqua.turnkey.support",
                     "dev.earshot.specs.api",
@@ -134,15 +178,15 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule z3_is_seen_by_one_package_only = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.earshot.verifier.smt")
+            .resideOutsideOfPackage("dev.earshot.verifier.prove.smt")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.microsoft.z3..", "tools.aqua..");
 
     @ArchTest
-    static final ArchRule asm_is_seen_by_one_package_only = noClasses()
+    static final ArchRule asm_is_seen_only_where_class_files_are_read = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.earshot.verifier.bytecode..")
+            .resideOutsideOfPackages("dev.earshot.verifier.bytecode..", "dev.earshot.verifier.explore.independence")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.objectweb.asm..");
@@ -174,9 +218,10 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.earshot.verifier.report",
                     "dev.earshot.verifier.store",
-                    "dev.earshot.verifier.scope",
-                    "dev.earshot.verifier.diagnosis",
-                    "dev.earshot.verifier.report.launch",
+                    "dev.earshot.verifier.verdict..",
+                    "dev.earshot.verifier.report.*",
+                    // finds the line of an assignment in a run
+                    "dev.earshot.verifier.bytecode.tracing",
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",
@@ -186,12 +231,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule transition_systems_know_only_the_logic = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.transition")
+            .resideInAPackage("dev.earshot.verifier.logic.transition")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.transition",
-                    "dev.earshot.verifier.formula..",
+                    "dev.earshot.verifier.logic.transition",
+                    "dev.earshot.verifier.logic.formula..",
                     "dev.earshot.specs.api",
                     "java..",
                     "org.jspecify..");
@@ -204,20 +249,6 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("dev.earshot.verifier.bytecode..");
 
-    @ArchTest
-    static final ArchRule the_api_neither_searches_runs_nor_orders_tasks = noClasses()
-            .that()
-            .resideInAPackage("dev.earshot.verifier")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "..verifier.pipeline",
-                    "..verifier.pipeline.proof",
-                    "..verifier.pipeline.crosscheck",
-                    "..verifier.counterexample.runs",
-                    "..verifier.explore..",
-                    "..verifier.diagnosis.advice");
-
     /** The assembler takes verdicts only from the gate. {@code ClaimAccounting} copies a finished report. */
     @ArchTest
     static final ArchRule reports_are_made_only_behind_the_proof_gate = noClasses()
@@ -228,15 +259,4 @@ class ArchitectureTest {
             .should()
             .callConstructorWhere(DescribedPredicate.describe(
                     "a report is made", call -> call.getTargetOwner().isEquivalentTo(Report.class)));
-
-    @ArchTest
-    static final ArchRule the_prover_works_on_its_own_model_and_not_on_the_released_views = noClasses()
-            .that()
-            .haveNameNotMatching(
-                    ".*[.](TransitionSystem|RoundSystem|GoodRounds|GoodRoundChain|Obligation|ProofObligation)")
-            .should()
-            .accessTargetWhere(DescribedPredicate.describe(
-                    "a view is built or read",
-                    access -> access.getTargetOwner().getName().matches(".*[.](TransitionSystem|GoodRounds|Obligation)")
-                            && !access.getName().equals("model")));
 }

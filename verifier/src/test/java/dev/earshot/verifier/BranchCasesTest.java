@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.validation.BranchCoverageCases;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ class BranchCasesTest {
     private final Prover prover = new Prover(Settings.USUAL);
 
     private static RoundSystem read() {
-        return Reader.create().read(NEEDLES).read().orElseThrow().model();
+        return Reader.create().read(NEEDLES).read().orElseThrow();
     }
 
     private static Validator<Needles> validated(RoundSystem system) {

@@ -6,15 +6,15 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.AdviceTest.Counting;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.reduction.Tier;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.SearchResult;
+import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.stream.Stream;
@@ -125,9 +125,7 @@ class ClaimBudgetTest {
     }
 
     private static Sequent sequent(Protocol<?> protocol, String obligation) {
-        return Obligations.of(
-                        Reader.create().read(protocol).system().orElseThrow().model())
-                .stream()
+        return Obligations.of(Reader.create().read(protocol).system().orElseThrow()).stream()
                 .filter(it -> it.name().equals(obligation))
                 .findFirst()
                 .orElseThrow()

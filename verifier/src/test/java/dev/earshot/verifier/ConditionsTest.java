@@ -10,8 +10,8 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -72,10 +72,10 @@ class ConditionsTest {
     }
 
     private static List<String> of(Protocol<?> protocol) {
-        return Obligations.of(Reader.create().read(protocol).orElseThrow().model()).stream()
+        return Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
                 .filter(it -> it.claim().equals(Obligations.DEFINEDNESS))
                 .filter(it -> !it.name().startsWith("Only "))
-                .filter(it -> it.kind() == Obligation.Kind.DEFINED || it.kind() == Obligation.Kind.IN_RANGE)
+                .filter(it -> it.kind() == ProofObligation.Kind.DEFINED || it.kind() == ProofObligation.Kind.IN_RANGE)
                 .map(it -> it.name().replaceFirst(" at ConditionsTest.java:\\d+", ""))
                 .toList();
     }

@@ -14,13 +14,13 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -355,8 +355,7 @@ class CountingProofsTest {
 
     /** The obligations that are not proved in the attempt with this number. */
     private static List<String> open(Protocol<?> protocol, int attempt) {
-        RoundSystem system =
-                Reader.create().read(protocol).system().orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).system().orElseThrow();
         Settings usual = Settings.USUAL;
         Settings.Attempt alone =
                 new Settings.Attempt(usual.attempts().get(attempt).tier(), Effort.USUAL, 0);

@@ -13,17 +13,17 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.validation.SimplificationCheck;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
@@ -91,8 +91,8 @@ class FormsTest {
 
     private static final Protocol<?> VOTER = Protocol.of(Voter.class, Map.of());
     private static final Reading READING = Reader.create().read(VOTER);
-    private static final RoundSystem READ = READING.read().orElseThrow().model();
-    private static final RoundSystem PROVED = READING.system().orElseThrow().model();
+    private static final RoundSystem READ = READING.read().orElseThrow();
+    private static final RoundSystem PROVED = READING.system().orElseThrow();
     private static final Prover PROVER = new Prover(Options.usual().proving());
 
     /** The system that is proved, with the inner of two questions to the mailbox asked of everybody. */
@@ -142,7 +142,7 @@ class FormsTest {
     /** Being heard of is taken for granted where it is asked within what is compared with a number. */
     private static Term unheard(Term part) {
         boolean comparison = part instanceof Apply apply
-                && apply.sort().equals(dev.earshot.verifier.formula.Sort.BOOL)
+                && apply.sort().equals(dev.earshot.verifier.logic.formula.Sort.BOOL)
                 && part.toString().contains(" = ite(");
         return comparison
                 ? Rewriting.rewrite(

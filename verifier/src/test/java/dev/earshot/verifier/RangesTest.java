@@ -12,9 +12,8 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,10 +238,9 @@ class RangesTest {
             Supplier<P> process, Specification<P> specification) {
         return Obligations.of(Reader.create()
                         .read(Protocol.of(process, specification))
-                        .orElseThrow()
-                        .model())
+                        .orElseThrow())
                 .stream()
-                .filter(it -> it.kind() == Obligation.Kind.IN_RANGE)
+                .filter(it -> it.kind() == ProofObligation.Kind.IN_RANGE)
                 .map(ProofObligation::name)
                 .map(name -> name.replaceFirst(" at RangesTest.java:\\d+", ""))
                 .toList();

@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.report.Samples;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,17 +47,11 @@ class ReportTest {
         List<ClaimReport> told =
                 List.of(new ClaimReport("told", "property", HERE, PROVED, "", List.of(obligation(PROVED))));
 
-        Report whole = report(
-                List.of(), ClaimAccounting.claims(protocol, Set.of(), told, Optional.empty(), List.of(), List.of()));
+        Report whole = report(protocol, Set.of(), told);
 
         assertThat(whole.claims()).extracting(ClaimReport::name).containsExactly("told", "forgotten");
         assertThat(whole.exitCode()).isEqualTo(2);
-        assertThat(report(
-                                List.of(),
-                                ClaimAccounting.claims(
-                                        protocol, Set.of("told"), told, Optional.empty(), List.of(), List.of()))
-                        .exitCode())
-                .isZero();
+        assertThat(report(protocol, Set.of("told"), told).exitCode()).isZero();
     }
 
     @Test
@@ -91,6 +86,17 @@ class ReportTest {
     }
 
     private static Report report(List<Refusal> refusals, List<ClaimReport> claims) {
+        return report(refusals, claims, ToyDetails.of(claims, List.of()));
+    }
+
+    private static Report report(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+        return report(
+                List.of(),
+                ClaimAccounting.claims(protocol, asked, verdicts),
+                ReportDetails.of(protocol, asked, ReportNotes.NONE, Optional.empty(), List.of(), List.of()));
+    }
+
+    private static Report report(List<Refusal> refusals, List<ClaimReport> claims, ReportDetails details) {
         return new Report(
                 "Rule",
                 "org.example.Rule",
@@ -98,13 +104,13 @@ class ReportTest {
                 "",
                 refusals,
                 claims,
-                List.of(),
                 Report.Validation.NONE,
                 List.of(),
                 0,
                 Map.of(),
                 Optional.empty(),
-                Duration.ZERO);
+                Duration.ZERO,
+                details);
     }
 
     @Test

@@ -3,9 +3,9 @@ package dev.earshot.verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.SecondSolver.Answer;
-import dev.earshot.verifier.smt.ProofEvidence;
-import dev.earshot.verifier.smt.script.ClauseDerivation;
-import dev.earshot.verifier.smt.script.Script;
+import dev.earshot.verifier.prove.smt.ProofEvidence;
+import dev.earshot.verifier.prove.smt.script.ClauseDerivation;
+import dev.earshot.verifier.prove.smt.script.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +72,7 @@ class SecondOpinionTest {
     @Test
     void a_proof_that_needs_no_solver_is_not_confirmed_by_one() throws InterruptedException {
         SecondOpinion opinion = new SecondOpinion(
-                "it", List.of(ofParts(solver(), "validity", List.of()), opinion(Answer.UNKNOWN, Answer.UNKNOWN)));
+                "it", List.of(ofParts(solver(), "validity", List.of()), opinion(Answer.UNKNOWN, Answer.UNKNOWN)), 0, 0);
 
         assertThat(opinion.count(SecondOpinion.Outcome.CONFIRMED)).isZero();
         assertThat(opinion.count(SecondOpinion.Outcome.TRIVIAL)).isEqualTo(1);
@@ -86,7 +86,7 @@ class SecondOpinionTest {
         for (Answer answer : Answer.values()) {
             SecondOpinion.Opinion opinion = ofParts(solver(answer, answer), "agreement", parts);
 
-            assertThat(new SecondOpinion("it", List.of(opinion, opinion)).quantified())
+            assertThat(new SecondOpinion("it", List.of(opinion, opinion), 0, 0).quantified())
                     .isEqualTo(2);
         }
     }

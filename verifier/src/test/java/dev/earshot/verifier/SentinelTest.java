@@ -142,8 +142,7 @@ class SentinelTest {
     void what_is_read_of_comparisons_with_the_ends_of_long_is_what_runs() {
         Protocol<Ends> protocol = Protocol.of(Ends::new);
 
-        Validator.validate(
-                protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 300);
+        Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 300);
     }
 
     @Tag("medium")

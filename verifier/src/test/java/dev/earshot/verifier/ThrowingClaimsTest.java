@@ -10,7 +10,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier;
 
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Settings;
 
 /**
  * Small budgets for tests that verify toys. Every check of a verification still runs, with fewer validation cases,

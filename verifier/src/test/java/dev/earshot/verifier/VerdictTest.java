@@ -12,7 +12,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

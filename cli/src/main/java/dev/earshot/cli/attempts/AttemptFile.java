@@ -4,7 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.OutputKind;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

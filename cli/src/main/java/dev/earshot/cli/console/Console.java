@@ -1,8 +1,8 @@
 package dev.earshot.cli.console;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.cache.CacheFolder;
+import dev.earshot.verifier.report.diagram.RunTable;
+import dev.earshot.verifier.store.CacheFolder;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

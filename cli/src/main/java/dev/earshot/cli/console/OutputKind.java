@@ -1,6 +1,6 @@
 package dev.earshot.cli.console;
 
-import dev.earshot.specs.encoding.EncodedText;
+import dev.earshot.specs.engine.encoding.EncodedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -174,6 +174,12 @@ public final class ExperimentCommand extends Question implements Shardable {
                             (experiment, classes) ->
                                     withOptions(repeatFolder(console, text).with(experiment, text, classes)));
         }
+        Optional<String> removed = continues ? Origin.removedBehaviour(out) : Optional.empty();
+        if (removed.isPresent()) {
+            return stored.orElseThrow(() -> new InputException("no run can be added to the study in " + report.folder()
+                            + ", so name another --out, or use --replace: " + removed.get()))
+                    .reportInstead(console, report, removed.get());
+        }
         Experiment experiment;
         try {
             experiment = continues

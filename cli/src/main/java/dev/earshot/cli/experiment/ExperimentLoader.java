@@ -69,13 +69,7 @@ final class ExperimentLoader {
     static Experiment continuing(Console console, ClassPathOption classPath, StudyText text, Path folder) {
         Path out = console.resolve(folder);
         List<Map.Entry<Key, String>> kept = keptDefaults(out, text);
-        Experiment experiment = read(
-                console,
-                classPath,
-                withDefaultsOf(out, text),
-                kept.contains(Map.entry(Key.RULES, Key.RULES.ifUnnamed()))
-                        ? DelayFileRules.RELEASE_0_5
-                        : DelayFileRules.STORED_STUDY);
+        Experiment experiment = read(console, classPath, withDefaultsOf(out, text), DelayFileRules.STORED_STUDY);
         if (!Origin.hasFilesOf(out, experiment)) {
             // a file that the stored runs did not read gets the checks of a new study
             experiment = read(console, classPath, withDefaultsOf(out, text), DelayFileRules.NEW_STUDY);
@@ -142,7 +136,7 @@ final class ExperimentLoader {
 
     private static void requireAcknowledged(Setting setting) {
         if (setting.protocol().spec().synchrony() == Spec.Synchrony.SYNCHRONOUS
-                && !setting.parameters().synchronous()) {
+                && !setting.parameters().policy().synchronousAcknowledged()) {
             throw new InputException(setting.protocol().name()
                     + " is synchronous, so a late message can make it decide wrongly; to study it anyway, add"
                     + " 'synchrony: acknowledged' to the file, or --set synchrony=acknowledged");

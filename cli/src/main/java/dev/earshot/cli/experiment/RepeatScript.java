@@ -1,6 +1,7 @@
 package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.sources.ContentHash;
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,19 +52,16 @@ final class RepeatScript {
                 """
                 + (directory.isEmpty()
                         ? ""
-                        : "mkdir -p " + quoted("./" + directory) + "\ncd " + quoted("./" + directory) + "\n")
+                        : "mkdir -p " + ShellWords.forPosix("./" + directory) + "\ncd "
+                                + ShellWords.forPosix("./" + directory) + "\n")
                 + "exec \"${EARSHOT:-earshot}\" experiment "
-                + arguments.stream().map(RepeatScript::quoted).collect(Collectors.joining(" "))
+                + arguments.stream().map(ShellWords::forPosix).collect(Collectors.joining(" "))
                 + " --out \"$out\"\n";
     }
 
     /** A line break would end the comment, and let a file's name run as a command. */
     private static String comment(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./:@%+,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** The real paths of the copies that a script lists, as far as they are in its folder and still have their hashes. */

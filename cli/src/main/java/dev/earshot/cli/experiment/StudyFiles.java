@@ -8,7 +8,7 @@ import dev.earshot.experiments.run.AtomicFile;
 import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Rows;
-import dev.earshot.specs.encoding.EncodedText;
+import dev.earshot.specs.engine.encoding.EncodedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

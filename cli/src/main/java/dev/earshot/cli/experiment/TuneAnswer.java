@@ -23,7 +23,7 @@ import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
-import dev.earshot.specs.account.OverallOutcome;
+import dev.earshot.verifier.verdict.account.OverallOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;

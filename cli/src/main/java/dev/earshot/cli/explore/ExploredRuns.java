@@ -6,13 +6,8 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.account.ClaimMessages;
-import dev.earshot.specs.account.ClaimStatus;
-import dev.earshot.specs.account.ClaimStatusTable;
-import dev.earshot.specs.diagram.RunTable;
-import dev.earshot.specs.loading.RoundNames;
+import dev.earshot.specs.engine.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
@@ -22,7 +17,12 @@ import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.report.Page;
 import dev.earshot.verifier.report.TestSuite;
+import dev.earshot.verifier.report.diagram.RunTable;
 import dev.earshot.verifier.report.launch.LauncherScript;
+import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.account.ClaimMessages;
+import dev.earshot.verifier.verdict.account.ClaimStatus;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -125,7 +125,7 @@ record ExploredRuns(
         ClaimMessages.uncheckedMajority(protocol.spec())
                 .filter(any -> options.claims().isEmpty())
                 .ifPresent(notes::add);
-        return ReportNotes.of(summary().notes()).and(notes);
+        return new ReportNotes(summary().notes(), summary().notesOnSelfChecks()).and(notes);
     }
 
     private String refuted(Kept each, int tableWidth) {

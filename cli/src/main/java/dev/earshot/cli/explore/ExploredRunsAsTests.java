@@ -2,11 +2,11 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.report.TestSuite;
 import dev.earshot.verifier.report.TestSuite.Case;
+import dev.earshot.verifier.verdict.account.ClaimMessages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

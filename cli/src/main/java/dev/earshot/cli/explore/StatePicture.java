@@ -1,7 +1,7 @@
 package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Words;
-import dev.earshot.specs.loading.RoundNames;
+import dev.earshot.specs.engine.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;

@@ -11,16 +11,14 @@ import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.Read;
 import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -151,11 +149,9 @@ final class LocalClusterCommand implements Command {
         members.forEach(member -> member.process.toHandle().destroy());
         members.forEach(MemberProcess::awaitEnd);
         if (kept == null) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            } catch (IOException | UncheckedIOException e) {
+            try {
+                FolderTree.delete(folder);
+            } catch (IOException e) {
                 console.err().println("warning: " + folder + " could not be deleted: " + e.getMessage());
             }
         }

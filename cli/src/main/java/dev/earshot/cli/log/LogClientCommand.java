@@ -2,7 +2,6 @@ package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.InsecureOption;
 import dev.earshot.cli.options.OptionValues;
@@ -11,6 +10,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.LogClient;
 import dev.earshot.log.LogException;
+import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import java.nio.file.Path;
 import java.time.Duration;

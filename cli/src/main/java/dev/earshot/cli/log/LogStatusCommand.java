@@ -2,7 +2,6 @@ package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
-import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
@@ -12,6 +11,7 @@ import dev.earshot.log.LogException;
 import dev.earshot.log.LogInternals;
 import dev.earshot.log.LogStatus;
 import dev.earshot.log.ports.MemberHealth;
+import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,13 +2,13 @@ package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogClient;
 import dev.earshot.log.LogHost;
+import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.earshot.cli.options;
 
 import dev.earshot.cli.sources.ProjectLibraries;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.earshot.cli.options;
 
-import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;

@@ -2,9 +2,9 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Words;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.TypeResolver;
 import java.util.ArrayList;
 import java.util.List;
 

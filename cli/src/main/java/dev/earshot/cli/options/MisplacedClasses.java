@@ -1,9 +1,9 @@
 package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.InputException;
-import dev.earshot.specs.loading.ClassPathLoader;
-import dev.earshot.specs.loading.ConstantPool;
-import dev.earshot.verifier.report.launch.ShellWords;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ConstantPool;
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

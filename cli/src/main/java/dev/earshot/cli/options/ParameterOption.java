@@ -3,7 +3,7 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parameters.SmallestParameters;
+import dev.earshot.verifier.verdict.parameters.SmallestParameters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
 import java.util.List;
 

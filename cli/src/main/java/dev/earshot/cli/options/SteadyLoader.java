@@ -1,6 +1,6 @@
 package dev.earshot.cli.options;
 
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;

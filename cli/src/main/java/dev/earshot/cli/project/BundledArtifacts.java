@@ -3,7 +3,7 @@ package dev.earshot.cli.project;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.verifier.report.launch.LauncherScript;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

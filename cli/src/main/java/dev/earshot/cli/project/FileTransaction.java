@@ -1,5 +1,6 @@
 package dev.earshot.cli.project;
 
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -82,10 +82,10 @@ final class FileTransaction {
             for (Move move : done) {
                 rename.apply(move.to(), move.from());
             }
-            delete(staging);
+            FolderTree.delete(staging);
             throw e;
         }
-        delete(staging);
+        FolderTree.delete(staging);
     }
 
     private static void move(Rename rename, Move move, Deque<Move> done) throws IOException {
@@ -131,13 +131,5 @@ final class FileTransaction {
 
     private static boolean exists(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

@@ -84,7 +84,7 @@ final class MavenAdvice {
         if (!provesInTests && root.has("modules")) {
             text.append(modulesOfOtherParents());
         }
-        return text + UpgradeAdvice.ofPom(texts.of("pom.xml"));
+        return text.toString();
     }
 
     /** A pom may list modules without being their parent, as where each inherits from Spring Boot. */

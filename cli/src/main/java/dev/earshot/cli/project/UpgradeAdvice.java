@@ -38,21 +38,6 @@ final class UpgradeAdvice {
         return text.toString();
     }
 
-    static String ofPom(String pom) {
-        StringBuilder text = new StringBuilder();
-        if (pom.contains(">earshot-rounds-runtime<")) {
-            text.append("""
-
-                    If members run only in your own actor system, earshot-akka with <type>pom</type> can replace
-                    earshot-rounds-runtime and earshot-specs in pom.xml. It has far fewer libraries.
-                    """);
-        }
-        if (pom.indexOf("<argLine>--enable-native-access") > pom.indexOf("</properties>")) {
-            text.append("\nFor JaCoCo, move <argLine> into the <properties> of pom.xml.\n");
-        }
-        return text.toString();
-    }
-
     private static boolean hasInSource(ProjectTexts texts, String code) throws IOException {
         return texts.named(".*\\.java").anyMatch(source -> source.contains(code));
     }

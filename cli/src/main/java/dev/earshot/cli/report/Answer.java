@@ -1,7 +1,7 @@
 package dev.earshot.cli.report;
 
-import dev.earshot.specs.account.ClaimStatus;
-import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.verifier.verdict.account.ClaimStatus;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.earshot.cli.report;
 
-import dev.earshot.specs.account.ClaimStatusTable;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 
 /** How a command ends. The ordinal is the exit code. */
 public enum Exit {

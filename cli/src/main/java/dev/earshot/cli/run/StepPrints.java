@@ -1,10 +1,10 @@
 package dev.earshot.cli.run;
 
-import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.PrintedLines;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.verifier.report.diagram.StepRange;
 import java.io.PrintStream;
 import org.jspecify.annotations.NullMarked;
 

@@ -254,7 +254,7 @@ record WorstSchedule(
         if (seed != 0) {
             words.add("--seed=" + seed);
         }
-        if (setting.parameters().synchronous()) {
+        if (setting.parameters().policy().synchronousAcknowledged()) {
             words.add("--synchronous");
         }
         setting.texts().forEach((key, text) -> {

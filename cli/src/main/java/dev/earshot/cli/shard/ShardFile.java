@@ -3,12 +3,12 @@ package dev.earshot.cli.shard;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.experiments.run.ResultLineReader;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +83,7 @@ record ShardFile(
         Reading(String name, Consumer<ShardRecord> records) {
             this.name = name;
             this.records = records;
-            try {
-                this.sha256 = MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new AssertionError("every JDK has SHA-256", e);
-            }
+            this.sha256 = Sha256.digest();
         }
 
         void fail(String why) {

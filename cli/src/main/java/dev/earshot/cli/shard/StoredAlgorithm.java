@@ -3,7 +3,7 @@ package dev.earshot.cli.shard;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.sources.CompilationException;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,5 +1,6 @@
 package dev.earshot.cli.sources;
 
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -110,13 +110,7 @@ final class ClassCache {
     private void evict() {
         long oldest = Instant.now().minus(Duration.ofDays(UNUSED_DAYS)).toEpochMilli();
         try (Stream<Path> entries = Files.list(root)) {
-            for (Path entry :
-                    entries.filter(it -> it.toFile().lastModified() < oldest).toList()) {
-                try (Stream<Path> files = Files.walk(entry)) {
-                    files.sorted(Comparator.reverseOrder())
-                            .forEach(file -> file.toFile().delete());
-                }
-            }
+            entries.filter(it -> it.toFile().lastModified() < oldest).toList().forEach(FolderTree::deleteWhatCanBe);
         } catch (IOException | UncheckedIOException e) {
             // another command is deleting them
         }

@@ -1,8 +1,8 @@
 package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Screen;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

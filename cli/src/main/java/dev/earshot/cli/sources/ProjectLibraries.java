@@ -2,15 +2,15 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
+import dev.earshot.specs.engine.plumbing.WholeFiles;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -72,10 +72,8 @@ public final class ProjectLibraries {
             Stream.concat(Stream.of(own), module.libraries().stream())
                     .forEach(entry -> lines.add(own + "\t" + byRealPath.getOrDefault(entry, entry)));
         }
-        Path root = project.root();
         // other commands read the file without waiting for their turn
-        Path fresh = Files.write(root.resolve(FILE + ".new"), lines);
-        Files.move(fresh, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        WholeFiles.replace(project.root().resolve(FILE), String.join("\n", lines) + "\n");
     }
 
     /** Whether the script's last build has succeeded. */

@@ -1,7 +1,7 @@
 package dev.earshot.cli.sources;
 
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;

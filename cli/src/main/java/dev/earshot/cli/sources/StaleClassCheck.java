@@ -2,9 +2,9 @@ package dev.earshot.cli.sources;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ClassPathLoader;
-import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
 import java.nio.file.Files;

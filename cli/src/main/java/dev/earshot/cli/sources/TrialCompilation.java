@@ -1,5 +1,6 @@
 package dev.earshot.cli.sources;
 
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
             try {
                 return compiles(options, output) ? read(output) : Map.of();
             } finally {
-                delete(output);
+                FolderTree.deleteWhatCanBe(output);
             }
         } catch (IOException | UncheckedIOException e) {
             return Map.of();
@@ -150,12 +150,5 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
             files.put(output.relativize(file).toString().replace(File.separatorChar, '/'), Files.readAllBytes(file));
         }
         return files;
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
-        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.earshot.cli.ui;
 
-import dev.earshot.specs.diagram.SpaceTimeSvg;
+import dev.earshot.verifier.report.diagram.SpaceTimeSvg;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

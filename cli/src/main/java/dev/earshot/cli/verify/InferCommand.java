@@ -11,15 +11,14 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.account.ClaimStatus;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.inference.Inference;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.variation.Inference;
+import dev.earshot.verifier.verdict.account.ClaimStatus;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -115,7 +114,7 @@ public final class InferCommand extends Question {
         found.statements().forEach(statement -> text.append(statement).append('\n'));
         text.append(found.statements().isEmpty() ? "" : "\n")
                 .append(reports.summary())
-                .append(verbose ? ReportNotes.of(found.report().notes()).selfChecks() : "")
+                .append(verbose ? found.report().details().notes().selfChecks() : "")
                 .append('\n')
                 .append(advice(exit, found));
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));

@@ -1,8 +1,8 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.report.launch.ShellWords;
 import dev.earshot.verifier.store.LemmaDirectory;
 import java.io.IOException;
 import java.util.LinkedHashSet;

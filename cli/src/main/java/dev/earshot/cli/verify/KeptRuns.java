@@ -4,7 +4,6 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
@@ -30,7 +29,8 @@ final class KeptRuns {
      */
     void keep(Protocol<?> protocol, Report report) {
         report.claims().forEach(claim -> keep(protocol, claim));
-        ClaimAccounting.terminations(report)
+        report.details()
+                .terminations()
                 .forEach(it -> it.lasso().ifPresent(lasso -> keep(protocol, it.claim() + " for ever", lasso)));
     }
 

@@ -1,8 +1,8 @@
 package dev.earshot.cli.verify;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.report.RunStory;
+import dev.earshot.verifier.report.diagram.RunTable;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;

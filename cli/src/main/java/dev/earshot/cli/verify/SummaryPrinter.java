@@ -103,12 +103,12 @@ final class SummaryPrinter {
                 report.relations(),
                 report.refusals(),
                 report.claims(),
-                report.notes(),
                 report.validation(),
                 report.explored(),
                 report.stoppedByClock(),
                 report.environment(),
                 report.secondOpinion(),
-                report.time());
+                report.time(),
+                report.details());
     }
 }

@@ -317,7 +317,7 @@ public final class VerifyCommand implements Command, ReportingCommand {
                 given.orElseGet(() -> store(console)),
                 protocols.get(0),
                 places,
-                List.of(options(console, seed), claims, noInfer)));
+                List.of(options(console, seed).toString(), claims, noInfer)));
     }
 
     /** All of them, loaded before the first is verified: what is wrong with the last is known at once. */

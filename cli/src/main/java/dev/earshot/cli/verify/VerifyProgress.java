@@ -13,7 +13,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

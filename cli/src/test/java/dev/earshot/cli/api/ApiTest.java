@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class ApiTest {
     static final ApiClasses API = ApiClasses.current();
 
-    /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
+    /** Words in the documents that name the API's marks, or a type of the JDK or of an algorithm and an internal type by chance. */
     private static final Set<String> HOMONYMS =
-            Set.of("Stage", "Flow", "Leaf", "Message", "Path", "Unreadable", "View");
+            Set.of("Api", "Internal", "Function", "Stage", "Flow", "Leaf", "Message", "Path", "Unreadable", "View");
 
     @Test
     void no_signature_of_the_api_has_a_type_outside_it() {
@@ -103,13 +103,14 @@ class ApiTest {
         return named;
     }
 
-    /** All but the page on upgrading, which also says what became of types that were merely public. */
+    /** All but the design decisions, and the page on upgrading, which says what became of types that were public. */
     private static List<Path> documents() {
         return Stream.of("README.md", "docs", "cli/src/main/resources")
                 .map(MainSourceFile.ROOT::resolve)
                 .flatMap(place -> Stream.concat(
                         MainSourceFile.files(place, ".md").stream(), MainSourceFile.files(place, ".java").stream()))
-                .filter(file -> !file.endsWith("upgrading.md"))
+                .filter(file ->
+                        !file.endsWith("upgrading.md") && !file.getParent().endsWith("adr"))
                 .toList();
     }
 

@@ -71,10 +71,10 @@ class ModulesTest {
 
     @Test
     void a_planted_export_of_an_internal_package_is_seen() {
-        String planted = descriptor("specs").replaceFirst("(exports dev.earshot.specs.types) to[^;]+", "$1");
+        String planted = descriptor("specs").replaceFirst("(exports dev.earshot.specs.engine.types) to[^;]+", "$1");
 
-        assertThat(exports(planted)).contains("dev.earshot.specs.types");
-        assertThat(needed("specs")).doesNotContain("dev.earshot.specs.types");
+        assertThat(exports(planted)).contains("dev.earshot.specs.engine.types");
+        assertThat(needed("specs")).doesNotContain("dev.earshot.specs.engine.types");
     }
 
     @Test

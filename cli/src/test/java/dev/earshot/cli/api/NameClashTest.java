@@ -90,13 +90,18 @@ class NameClashTest {
 
     private static List<String> clashes(Collection<String> api, Set<String> released) {
         return api.stream()
-                .filter(type -> !released.contains(type))
+                .filter(type -> !released.contains(type) && !hasMoved(type, api, released))
                 .flatMap(type -> Stream.concat(
                                 namesakes(type, api),
                                 namesakes(type, FOREIGN_TYPES).filter(NameClashTest::isPublic))
                         .map(other -> type + " is named like " + other))
                 .sorted()
                 .toList();
+    }
+
+    private static boolean hasMoved(String type, Collection<String> api, Set<String> released) {
+        String name = type.substring(type.lastIndexOf('/'));
+        return released.stream().anyMatch(former -> former.endsWith(name) && !api.contains(former));
     }
 
     private static Stream<String> namesakes(String type, Collection<String> among) {

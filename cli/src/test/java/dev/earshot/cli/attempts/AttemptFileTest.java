@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.cli.console.InputException;
-import dev.earshot.verifier.attempts.Attempt;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,11 +1,11 @@
 package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
-import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.progress.RuleSet;
@@ -106,29 +106,26 @@ class FrozenGroupsTest {
     }
 
     @Test
-    void frames_are_read_and_written_to_the_same_bytes() throws Exception {
-        List<Frame.Part> parts = new ArrayList<>();
+    void its_hellos_are_read_and_its_other_frames_are_refused_with_what_to_do() throws Exception {
         try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.SECOND.file("classes.jar"))) {
             Wire wire = new Wire("demo", 3, 1, protocol(loader), Integer.class, false);
-            for (String hex : Files.readAllLines(FrozenRelease.SECOND.file("frames.hex"))) {
-                Frame frame = wire.read(HexFormat.of().parseHex(hex), (from, token) -> true);
-                ByteWriter out = new ByteWriter();
-                Wire.writeHeader(frame.from(), frame.token(), out);
-                frame.parts().forEach(part -> wire.write(part, out));
+            List<byte[]> frames = Files.readAllLines(FrozenRelease.SECOND.file("frames.hex")).stream()
+                    .map(HexFormat.of()::parseHex)
+                    .toList();
 
-                assertThat(HexFormat.of().formatHex(out.take())).isEqualTo(hex);
-                parts.addAll(frame.parts());
-            }
-
-            assertThat(((Frame.Hello) parts.get(0)).identity()).isEqualTo(wire.identity());
-            assertThat(((Frame.Messages) parts.get(parts.size() - 1)).batch().highest())
-                    .isEqualTo(2);
+            assertThat(((Frame.Hello) wire.read(frames.get(0), (from, token) -> true)
+                                    .parts()
+                                    .get(0))
+                            .identity())
+                    .isEqualTo(wire.own().text());
+            assertThatThrownBy(() -> wire.read(frames.get(frames.size() - 1), (from, token) -> true))
+                    .hasMessageEndingWith("upgrade all members to 0.9.0 first");
         }
     }
 
     @Test
     @Tag("medium")
-    void the_catalogue_greets_wire_1_with_its_released_fingerprints_whatever_its_class_files_are() throws IOException {
+    void the_catalogue_keeps_its_released_fingerprints_whatever_its_class_files_are() throws IOException {
         for (String line : Files.readAllLines(FrozenRelease.SECOND.file("fingerprints.txt"))) {
             Entry entry = Catalog.find(line.substring(0, line.indexOf(' '))).orElseThrow();
 

@@ -2,11 +2,6 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.log.kv.KeyValueStore;
-import dev.earshot.cli.log.resp.KeyValueService;
-import dev.earshot.cli.log.resp.RawRespClient;
-import dev.earshot.cli.log.resp.RespAccessPolicy;
-import dev.earshot.cli.log.resp.RespServer;
 import dev.earshot.log.LocalGroup;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogHost;
@@ -14,8 +9,13 @@ import dev.earshot.log.LogInternals;
 import dev.earshot.log.LogStatus;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
+import dev.earshot.log.service.kv.KeyValueStore;
+import dev.earshot.log.service.resp.KeyValueService;
+import dev.earshot.log.service.resp.RespAccessPolicy;
+import dev.earshot.log.service.resp.RespServer;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.specs.net.RawRespClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

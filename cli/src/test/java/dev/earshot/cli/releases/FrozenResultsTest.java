@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
-import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.specs.lockstep.Protocol;
@@ -57,16 +56,17 @@ class FrozenResultsTest {
     Path folder;
 
     private CommandResult experiment(String out, int repetitions) {
-        return CommandResult.in(
-                folder,
+        // a new study of several timeouts must name its rules, and a stored one keeps its own
+        List<Object> words = new ArrayList<>(List.of(
                 "experiment",
                 FrozenRelease.SECOND.file("experiment.yaml"),
-                "--set",
-                "repetitions=" + repetitions,
-                // the upgrade step for a new study of several timeouts
-                "--set=rules=" + (Files.exists(folder.resolve(out)) ? Key.RULES.ifUnnamed() : Key.RULES.byDefault()),
+                "--set=repetitions=" + repetitions,
                 "--out",
-                out);
+                out));
+        if (!Files.exists(folder.resolve(out))) {
+            words.add("--set=rules=default");
+        }
+        return CommandResult.in(folder, words.toArray());
     }
 
     @Tag("medium")
@@ -74,16 +74,8 @@ class FrozenResultsTest {
     @EnumSource(to = "THIRD")
     void an_experiment_folder_compares_with_itself_and_with_a_new_one(FrozenRelease release) {
         experiment("new", 6);
-        CommandResult.in(
-                folder,
-                "experiment",
-                FrozenRelease.SECOND.file("experiment.yaml"),
-                "--set=repetitions=6",
-                "--set=rules=0.5",
-                "--set=catch-up=first",
-                "--out=same");
 
-        for (Path second : List.of(release.file("experiment"), folder.resolve("same"), folder.resolve("new"))) {
+        for (Path second : List.of(release.file("experiment"), folder.resolve("new"))) {
             CommandResult ran = CommandResult.in(folder, "experiment", "compare", release.file("experiment"), second);
 
             assertThat(ran.out()).contains("RESULT settings=2 regressions=0 only_first=0 only_second=0 ");
@@ -123,54 +115,17 @@ class FrozenResultsTest {
         assertThat(List.of(missing.exit(), twice.exit())).containsOnly(3);
     }
 
-    @Tag("medium")
     @ParameterizedTest
-    @EnumSource(from = "SECOND", to = "THIRD")
-    void a_folder_is_continued_to_the_bytes_of_a_new_one(FrozenRelease release) throws IOException {
+    @EnumSource(to = "THIRD")
+    void a_folder_under_removed_rules_is_not_continued_and_keeps_its_runs(FrozenRelease release) throws IOException {
         Path old = release.copy("experiment", folder);
 
-        CommandResult continued = experiment("experiment", 8);
-        CommandResult.in(
-                folder,
-                "experiment",
-                FrozenRelease.SECOND.file("experiment.yaml"),
-                "--set=repetitions=8",
-                "--set=catch-up=first",
-                "--set=rules=0.5",
-                "--out=new");
-
-        assertThat(continued.out()).contains("RESULT runs=16 ");
-        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(folder.resolve("new/runs.csv"));
-        assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(folder.resolve("new/experiment.txt"));
-        assertThat(Files.readAllLines(release.file("experiment/runs.csv")))
-                .allSatisfy(
-                        line -> assertThat(old.resolve("runs.csv")).content().contains(line + ","));
-    }
-
-    @Test
-    void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
-        Path old = FrozenRelease.SECOND.copy("experiment", folder);
-        // the last figure of the last run
-        String changed = edit(old.resolve("runs.csv"), text -> text.replaceFirst(",[^,]*\n\\z", ",7\n"));
-
         CommandResult ran = experiment("experiment", 8);
 
-        assertThat(ran.out()).contains("run 5 of setting 1 in the folder of results is not what it is", " runs=12 ");
+        assertThat(ran.out()).contains("the rules 0.5 were removed", " runs=12 ");
         assertThat(ran.exit()).isEqualTo(2);
-        assertThat(old.resolve("runs.csv")).hasContent(changed);
-        assertThat(old.resolve("experiment.txt"))
-                .hasSameBinaryContentAs(FrozenRelease.SECOND.file("experiment/experiment.txt"));
-    }
-
-    @Test
-    void a_folder_of_the_first_release_is_not_continued_and_keeps_its_runs() throws IOException {
-        Path old = FrozenRelease.FIRST.copy("experiment", folder);
-
-        CommandResult ran = experiment("experiment", 8);
-
-        assertThat(ran.out()).contains("has runs from before Earshot was changed", " runs=12 ");
-        assertThat(ran.exit()).isEqualTo(2);
-        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(FrozenRelease.FIRST.file("experiment/runs.csv"));
+        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(release.file("experiment/runs.csv"));
+        assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(release.file("experiment/experiment.txt"));
     }
 
     @Tag("medium")

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A study that a release began keeps the round rules that it was made with, whatever the defaults are now. Its file names
- * no rule that it does not need, and the expected runs are those that the release added.
+ * A study that a release began goes on with the runs that the release added, if today's runtime still has its rules.
+ * Otherwise it reports the runs that it has, and keeps them.
  */
 class FrozenStudiesTest {
     @TempDir
@@ -57,12 +57,10 @@ class FrozenStudiesTest {
         }
     }
 
-    /** The release, the study and its exit code. Under the rules of 0.5.0, the study split decides nothing. */
-    static Stream<Arguments> studies() {
+    static Stream<Arguments> studiesUnderRemovedRules() {
         return Stream.of(
-                        Stream.of(Arguments.of(FrozenRelease.SIXTH, "split", 2)),
-                        Stream.of("lossy", "adaptive", "synchronous", "models")
-                                .map(study -> Arguments.of(FrozenRelease.SIXTH, study, 0)),
+                        Stream.of("split", "lossy", "adaptive", "synchronous", "models")
+                                .map(study -> Arguments.of(FrozenRelease.SIXTH, study)),
                         Stream.of(
                                         "split",
                                         "lossy",
@@ -73,42 +71,41 @@ class FrozenStudiesTest {
                                         "liars",
                                         "own",
                                         "catalogue")
-                                .map(study -> Arguments.of(FrozenRelease.SEVENTH, study, 0)),
-                        Stream.of("outage", "told").map(study -> Arguments.of(FrozenRelease.EIGHTH, study, 0)),
-                        Stream.of("outage", "saturated", "warm-up", "measured")
-                                .map(study -> Arguments.of(FrozenRelease.NINTH, study, 0)))
+                                .map(study -> Arguments.of(FrozenRelease.SEVENTH, study)),
+                        Stream.of("outage", "told").map(study -> Arguments.of(FrozenRelease.EIGHTH, study)),
+                        Stream.of(Arguments.of(FrozenRelease.NINTH, "warm-up")))
                 .flatMap(studies -> studies);
     }
 
+    @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"SIXTH, 2", "SEVENTH, 0"})
-    void a_study_on_uneven_delays_keeps_the_rules_of_its_release(FrozenRelease release, int exit) throws IOException {
-        assertFolderIsExtended(release, "split", exit);
+    @MethodSource("studiesUnderRemovedRules")
+    void shards_under_removed_rules_merge_whole_and_the_folder_is_reported_but_not_extended(
+            FrozenRelease release, String study) throws IOException {
+        merge(release, study);
+
+        assertIsOnlyReported(release, study);
     }
 
     @Tag("medium")
     @ParameterizedTest
-    @MethodSource("studies")
-    void a_folder_is_extended_by_the_runs_that_its_release_gave(FrozenRelease release, String study, int exit)
-            throws IOException {
-        assertFolderIsExtended(release, study, exit);
-    }
-
-    private void assertFolderIsExtended(FrozenRelease release, String study, int exit) throws IOException {
+    @MethodSource("studiesUnderRemovedRules")
+    void so_is_a_folder_under_removed_rules(FrozenRelease release, String study) throws IOException {
         release.copy("studies/" + study + "/begun", folder);
         copyDelayFiles(release, study);
 
-        CommandResult extended = extend(release, study);
-
-        assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
-        assertHasRuns(frozen(release, study, "extended.csv"));
+        assertIsOnlyReported(release, study);
     }
 
-    @Tag("medium")
-    @ParameterizedTest
-    @MethodSource("studies")
-    void shards_merge_to_a_folder_that_is_extended_likewise(FrozenRelease release, String study, int exit)
-            throws IOException {
+    private void assertIsOnlyReported(FrozenRelease release, String study) throws IOException {
+        CommandResult reported = extend(release, study);
+
+        assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
+        assertThat(reported.out()).contains(" removed in 0.10.0", "RESULT runs=");
+        assertHasRuns(frozen(release, study, "begun/runs.csv"));
+    }
+
+    private void merge(FrozenRelease release, String study) throws IOException {
         copyDelayFiles(release, study);
 
         CommandResult merged = CommandResult.in(
@@ -119,25 +116,77 @@ class FrozenStudiesTest {
                 "--classpath",
                 release.file("classes.jar"));
 
-        assertThat(merged.exit()).as(merged.out() + merged.err()).isEqualTo(exit);
+        // under the rules of 0.5.0, the study split decides nothing
+        assertThat(merged.exit())
+                .as(merged.out() + merged.err())
+                .isEqualTo(release == FrozenRelease.SIXTH && study.equals("split") ? 2 : 0);
         assertHasRuns(frozen(release, study, "begun/runs.csv"));
-
-        CommandResult extended = extend(release, study);
-
-        assertThat(extended.exit()).as(extended.out() + extended.err()).isEqualTo(exit);
-        assertHasRuns(frozen(release, study, "extended.csv"));
     }
 
     @Tag("medium")
     @ParameterizedTest
-    @EnumSource(from = "SIXTH")
+    @ValueSource(strings = {"outage", "saturated", "measured"})
+    void a_folder_is_extended_by_the_runs_that_its_release_gave(String study) throws IOException {
+        FrozenRelease.NINTH.copy("studies/" + study + "/begun", folder);
+        copyDelayFiles(FrozenRelease.NINTH, study);
+
+        assertIsExtended(FrozenRelease.NINTH, study);
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"outage", "saturated", "measured"})
+    void shards_merge_to_a_folder_that_is_extended_likewise(String study) throws IOException {
+        merge(FrozenRelease.NINTH, study);
+
+        assertIsExtended(FrozenRelease.NINTH, study);
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @EnumSource(from = "NINTH")
     void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave(FrozenRelease release) throws IOException {
         release.copy("studies/interrupted/begun", folder);
 
-        CommandResult resumed = extend(release, "interrupted");
+        assertIsExtended(release, "interrupted");
+    }
 
-        assertThat(resumed.exit()).as(resumed.out() + resumed.err()).isZero();
-        assertHasRuns(frozen(release, "interrupted", "extended.csv"));
+    @Tag("medium")
+    @ParameterizedTest
+    @EnumSource(from = "SIXTH", to = "EIGHTH")
+    void one_that_was_killed_under_removed_rules_reports_what_it_has(FrozenRelease release) throws IOException {
+        release.copy("studies/interrupted/begun", folder);
+
+        CommandResult reported = extend(release, "interrupted");
+
+        assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
+        assertThat(reported.out()).contains(" removed in 0.10.0", "RESULT runs=");
+        assertThat(folder.resolve("begun/runs.log"))
+                .hasSameBinaryContentAs(frozen(release, "interrupted", "begun/runs.log"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
+        Path runs = FrozenRelease.NINTH.copy("studies/outage/begun", folder).resolve("runs.csv");
+        // the last figure of the last run
+        String changed = Files.readString(runs).replaceFirst(",[^,]*\n\\z", ",7\n");
+        Files.writeString(runs, changed);
+
+        CommandResult ran = extend(FrozenRelease.NINTH, "outage");
+
+        assertThat(ran.out()).contains(" in the folder of results is not what it is", " runs=4 ");
+        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(runs).hasContent(changed);
+        assertThat(runs.resolveSibling("experiment.txt"))
+                .hasSameBinaryContentAs(frozen(FrozenRelease.NINTH, "outage", "begun/experiment.txt"));
+    }
+
+    private void assertIsExtended(FrozenRelease release, String study) throws IOException {
+        CommandResult extended = extend(release, study);
+
+        assertThat(extended.exit()).as(extended.out() + extended.err()).isZero();
+        assertHasRuns(frozen(release, study, "extended.csv"));
     }
 
     private CommandResult reopen(FrozenRelease release, String study, String delays) throws IOException {
@@ -147,7 +196,7 @@ class FrozenStudiesTest {
     }
 
     @Test
-    void a_study_whose_delay_file_has_several_metrics_opens_and_goes_on() throws IOException {
+    void a_study_whose_delay_file_has_several_metrics_opens() throws IOException {
         Path stored = frozen(FrozenRelease.SIXTH, "metrics", "begun/runs.csv");
 
         CommandResult reopened = reopen(FrozenRelease.SIXTH, "metrics", "m.csv");
@@ -156,19 +205,13 @@ class FrozenStudiesTest {
         assertHasRuns(stored);
 
         Path file = frozen(FrozenRelease.SIXTH, "metrics", "experiment.yaml");
-        CommandResult continued = CommandResult.in(folder, "experiment", file, "--out=begun", "--set=repetitions=8");
-        assertThat(continued.out()).contains("RESULT runs=8 ");
-        assertThat(continued.err()).contains("4 to 9 ms; read as before 0.6.0");
-        assertThat(CommandResult.in(folder, "experiment", file, "--out=begun", "--set=rules=0.5")
-                        .exit())
-                .isZero();
         assertThat(CommandResult.in(folder, "experiment", file, "--out=new").err())
                 .contains("mixes the metrics");
     }
 
     @Tag("medium")
     @Test
-    void a_folder_with_delay_files_that_its_release_misread_goes_on_with_that_reading() throws IOException {
+    void a_folder_with_delay_files_that_its_release_misread_keeps_its_runs() throws IOException {
         for (String file : List.of("mixed.csv", "pings.txt", "upper.csv", "units.csv")) {
             FrozenRelease.SIXTH.copy("shards/misread/" + file, folder);
         }
@@ -185,7 +228,7 @@ class FrozenStudiesTest {
                 "--set=rows=instances",
                 "--set=repetitions=2");
 
-        assertThat(reopened.exit()).as(reopened.err()).isZero();
+        assertThat(reopened.out()).contains("the rules 0.5 were removed", "RESULT runs=8 ");
         assertHasRuns(FrozenRelease.SIXTH.file("shards/misread/runs.csv"));
     }
 

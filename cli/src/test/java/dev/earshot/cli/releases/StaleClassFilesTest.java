@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
 import dev.earshot.verifier.junit.Earshot;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -21,8 +21,8 @@ class StaleClassFilesTest {
     private static final Path CLASSES = FrozenRelease.FIRST.file("classes.jar");
     private static final String MESSAGE =
             "class tutorial.MajorityVote was compiled against another version of Earshot or"
-                    + " of a class that it uses (java.lang.NoSuchMethodError: 'void dev.earshot.specs.Spec.step(java.lang.String,"
-                    + " dev.earshot.specs.PairClaim)'); compile it again";
+                    + " of a class that it uses (java.lang.NoSuchMethodError: 'dev.earshot.specs.StateClaim"
+                    + " dev.earshot.specs.Consensus.agreement(dev.earshot.specs.Condition, dev.earshot.specs.Term)'); compile it again";
 
     @TempDir
     Path folder;

@@ -58,9 +58,9 @@ public final class MajorityVote extends RoundProcess<Integer, Integer> {
     static final class Claims implements Specification<MajorityVote> {
         @Override
         public void specify(Spec<MajorityVote> spec) {
-            spec.property("agreement", Consensus.agreement(p -> p.decided, p -> p.decision));
-            spec.property("validity", Consensus.validity(p -> p.x, p -> p.decided, p -> p.decision));
-            spec.step("irrevocability", Consensus.irrevocability(p -> p.decided, p -> p.decision));
+            spec.property("agreement", Consensus.agreement());
+            spec.property("validity", Consensus.validity(p -> p.x));
+            spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("somebody decides", g -> g.exists(p -> p.decided));
         }
     }

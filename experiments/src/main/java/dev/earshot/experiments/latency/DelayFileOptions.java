@@ -106,14 +106,10 @@ final class DelayFileOptions {
     /** What the readers could not tell from the file and the options, each with the option that settles it. */
     private final Set<String> doubts = new LinkedHashSet<>();
 
-    /** Whether to repeat the misreadings of 0.5.0, on which its stored runs rest. */
-    final boolean former;
-
     /** Whether runs were made with this file already, so that it is too late to doubt it. */
     final boolean stored;
 
     private DelayFileOptions(String form, String file, DelayFileRules rules) {
-        this.former = rules == DelayFileRules.RELEASE_0_5;
         this.stored = rules != DelayFileRules.NEW_STUDY;
         this.matrix = form.equals("matrix");
         this.trace = form.equals("trace");

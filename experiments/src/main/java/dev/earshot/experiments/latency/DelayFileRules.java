@@ -6,8 +6,6 @@ public enum DelayFileRules {
     NEW_STUDY,
     /** For stored runs: the same delays, but a file is not refused for a doubt. */
     STORED_STUDY,
-    /** For runs of 0.5.0 or before, which also repeat that release's misreadings. */
-    RELEASE_0_5,
     /** For the report of stored runs: a file is only hashed, and gives no delays. */
     UNPARSED
 }

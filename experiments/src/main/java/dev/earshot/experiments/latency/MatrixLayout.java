@@ -317,7 +317,7 @@ final class MatrixLayout {
         // the last column of a lower triangle is empty if the diagonal is
         boolean emptyColumn = size - columns == rows.size() - 1 && numbers(rows.get(0)) == 0;
         width = size - columns + (emptyColumn ? 1 : 0);
-        if (options.size().isEmpty() && !options.former) {
+        if (options.size().isEmpty()) {
             completeLowerTriangle(columns);
             completeUpperTriangle(columns);
         }

@@ -41,8 +41,7 @@ final class MetricRowFilter {
         this.wanted = options.stored ? Optional.of(options.metric().orElse("all")) : options.metric();
         this.delays = delays;
         this.units = IntStream.range(0, columns.width())
-                .filter(column -> !options.former
-                        && !options.isUnitForced()
+                .filter(column -> !options.isUnitForced()
                         && LabelMatcher.words(columns.name(column)).matches("units?"))
                 .findFirst();
         IntStream.range(0, columns.width())

@@ -208,11 +208,7 @@ final class PingOutputReader {
     }
 
     private boolean addReply(String text) {
-        Optional<Reply> found = Reply.in(text)
-                .filter(reply -> !options.former
-                        || reply.unit.equals("ms")
-                        || (OF_PACKET.matcher(text).find()
-                                && ADDRESS.matcher(text).find()));
+        Optional<Reply> found = Reply.in(text);
         found.filter(reply -> isChosen(reply.name, reply.address)).ifPresent(reply -> {
             belowResolution += reply.below ? 1 : 0;
             String time = reply.below
@@ -233,7 +229,7 @@ final class PingOutputReader {
         } else if (UNANSWERED.matcher(text).find() && !text.matches("[0-9]+ unreachable")) {
             unanswered++;
             clock.ifPresent(PingClock::skip);
-        } else if (!options.former && ANY_TIME.matcher(text).results().count() % SUMMARY_TIMES != 0) {
+        } else if (ANY_TIME.matcher(text).results().count() % SUMMARY_TIMES != 0) {
             throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"
                     + " remove the line, or put the times in a table");
         } else if (!hosts.isEmpty() || OF_PROBE.matcher(text).find()) {

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.plot;
 
+import dev.earshot.specs.engine.plumbing.XmlText;
 import java.util.Locale;
 
 /** A picture as SVG text, grown element by element; texts are escaped. */
@@ -18,7 +19,7 @@ public final class Svg {
                 .append(number(height))
                 .append(
                         "\" role=\"img\" font-family=\"system-ui, 'DejaVu Sans', sans-serif\" font-size=\"12\">\n<title>")
-                .append(escaped(label))
+                .append(XmlText.content(label))
                 .append("</title>\n<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
     }
 
@@ -40,7 +41,11 @@ public final class Svg {
     public Svg box(double x, double y, double width, double height, String style, String hint) {
         out.append("<rect x=\"").append(number(x)).append("\" y=\"").append(number(y));
         out.append("\" width=\"").append(number(width)).append("\" height=\"").append(number(height));
-        out.append("\" ").append(style).append("><title>").append(escaped(hint)).append("</title></rect>\n");
+        out.append("\" ")
+                .append(style)
+                .append("><title>")
+                .append(XmlText.content(hint))
+                .append("</title></rect>\n");
         return this;
     }
 
@@ -52,7 +57,7 @@ public final class Svg {
                 .append("\" ")
                 .append(style)
                 .append('>');
-        out.append(escaped(text)).append("</text>\n");
+        out.append(XmlText.content(text)).append("</text>\n");
         return this;
     }
 
@@ -60,15 +65,6 @@ public final class Svg {
     static String number(double value) {
         String text = String.format(Locale.ROOT, "%.2f", value);
         return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
-    }
-
-    /** Escapes a text for use in markup, between tags or in an attribute; control characters are left out. */
-    public static String escaped(String text) {
-        return text.replaceAll("[\\p{Cntrl}&&[^\n\t]]", "")
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 
     @Override

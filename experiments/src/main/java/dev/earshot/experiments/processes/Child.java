@@ -19,7 +19,7 @@ import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;

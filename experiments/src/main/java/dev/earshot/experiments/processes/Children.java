@@ -1,11 +1,11 @@
 package dev.earshot.experiments.processes;
 
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,13 +131,7 @@ final class Children implements AutoCloseable {
 
     private synchronized void remove() {
         killAll();
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        } catch (IOException e) {
-            // it is gone already, or stays among the temporary files
-        }
+        FolderTree.deleteWhatCanBe(folder);
     }
 
     @Override

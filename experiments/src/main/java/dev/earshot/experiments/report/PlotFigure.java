@@ -1,7 +1,7 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.plot.Plot;
-import dev.earshot.experiments.plot.Svg;
+import dev.earshot.specs.engine.plumbing.XmlText;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,9 +45,9 @@ final class PlotFigure {
 
     private static String figure(String name, Plot plot, String panels) {
         String caption = plot.titles().stream()
-                .map(title -> "<span>" + Svg.escaped(title) + "</span>")
+                .map(title -> "<span>" + XmlText.content(title) + "</span>")
                 .collect(Collectors.joining());
-        return "<figure id=\"plot-" + Svg.escaped(name) + "\"><figcaption>" + caption + "</figcaption>" + panels
+        return "<figure id=\"plot-" + XmlText.content(name) + "\"><figcaption>" + caption + "</figcaption>" + panels
                 + "</figure>\n";
     }
 }

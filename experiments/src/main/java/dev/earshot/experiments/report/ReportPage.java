@@ -8,12 +8,12 @@ import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.plot.Plot;
-import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.engine.plumbing.XmlText;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
@@ -412,7 +412,7 @@ final class ReportPage {
     }
 
     private static String text(String words) {
-        return Svg.escaped(words);
+        return XmlText.content(words);
     }
 
     private static String style() {

@@ -1,8 +1,8 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.specs.engine.plumbing.XmlText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ record RunPicture(String run, boolean isMedian, String svg) {
     /** Settings may share their seeds, so the seed alone does not name a run. */
     private static String name(Summary summary, Run run) {
         String label = Plots.label(summary.settingOf(run), summary.experiment().varied());
-        return Svg.escaped((label.isEmpty() ? "" : " of " + label) + ", seed " + run.seed());
+        return XmlText.content((label.isEmpty() ? "" : " of " + label) + ", seed " + run.seed());
     }
 
     /** Its section of the page. */

@@ -332,11 +332,7 @@ public final class ExperimentRunner {
                     .mapToDouble(run -> run.measured().get(Metric.LATENCY))
                     .toArray());
         }
-        // stored runs were stopped by the rule of their release
-        int layout = runs.stream().mapToInt(run -> run.measured().layout()).reduce(Rows.LAYOUT, Math::min);
-        return (rule.statistic().isGap() ? all.gaps() : all.pool(layout))
-                .filter(rule::holds)
-                .isPresent();
+        return all.sample(rule.statistic()).filter(rule::holds).isPresent();
     }
 
     private Run run(Setting setting, int repetition) throws InterruptedException {

@@ -4,6 +4,7 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LoadedFile;
 import dev.earshot.experiments.WarmUpRule;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Where runs come from: the experiment, its code, and the machine where that matters. */
 public final class Origin {
@@ -115,6 +117,19 @@ public final class Origin {
         List<String> lines = lines(folder);
         return value(lines, Key.WARM_UP.word()).isPresent()
                 && value(lines, WarmUpRule.KEY).isEmpty();
+    }
+
+    /** Which removed behaviour made the folder's runs, so that none can be added; empty if none did. */
+    public static Optional<String> removedBehaviour(Path folder) {
+        List<String> lines = lines(folder);
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        String rules = value(lines, Key.RULES.word()).orElse(Key.RULES.ifUnnamed());
+        return Stream.of(rules.replaceAll("[\\[\\]]", "").split(", "))
+                .flatMap(text -> RuleSet.removedIn(text).stream())
+                .findFirst()
+                .or(() -> Optional.of(WarmUpRule.REMOVED).filter(any -> warmsUpWithin(folder)));
     }
 
     /** Whether the folder has a study with all the values of the experiment that name a delay file. */

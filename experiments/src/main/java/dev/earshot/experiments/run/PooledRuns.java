@@ -147,7 +147,7 @@ public final class PooledRuns {
 
     /** The latencies; empty if histograms are lacking, or no instance came after the warm-up. */
     public Optional<PooledLatencies> pool() {
-        return pool(Rows.LAYOUT);
+        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall(costsToRuns), exposed());
     }
 
     /** The longest gap of each run; empty if a run is of a release that did not measure it. */
@@ -158,17 +158,6 @@ public final class PooledRuns {
     /** The sample that the statistic is taken of. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps() : pool();
-    }
-
-    /**
-     * The latencies with the allowance of the release that wrote this layout. 0.5.0 made none, 0.6.0 let an event hit
-     * only one instance, and 0.8.0 made none in quantiles.
-     */
-    Optional<PooledLatencies> pool(int layout) {
-        double stall = !stallsByChance() || layout < 3
-                ? 0
-                : layout == 3 ? costsToInstances / parts.size() : stall(costsToRuns);
-        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall, layout < 7 ? 0 : exposed());
     }
 
     /** The share of the runs that is expected to meet a {@linkplain #ofRareFault rare fault}. */

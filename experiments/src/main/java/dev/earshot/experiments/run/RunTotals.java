@@ -272,20 +272,14 @@ final class RunTotals {
                         Metric.LATENCY_MEAN,
                         all.undecided() > 0 ? Double.POSITIVE_INFINITY : Math.rint(all.sum() / all.count()))
                 .set(Metric.LATENCY_MAX, all.at(1))
-                .set(Metric.MEASURED, Math.max(0, end - startOfMeasuring(all)));
+                .set(Metric.MEASURED, Math.max(0, end - startOfMeasuring()));
     }
 
-    /**
-     * The first proposal after the warm-up. Stored studies count from the end of the warm-up if one of its instances has
-     * hung and held that proposal back.
-     */
-    private long startOfMeasuring(LatencyHistogram measured) {
-        long warmUp = parameters.design().warmNanos();
-        if (warmAt == Long.MAX_VALUE) {
-            return Math.max(lastDecision, warmUp);
-        }
-        boolean wasHeldBack = warmUp > 0 && parameters.load().rate() == 0 && warmAt - warmUp > 2 * measured.at(1);
-        return wasHeldBack && parameters.design().warmsUpWithin() ? warmUp : warmAt;
+    /** The time of the first proposal after the warm-up. */
+    private long startOfMeasuring() {
+        return warmAt == Long.MAX_VALUE
+                ? Math.max(lastDecision, parameters.design().warmNanos())
+                : warmAt;
     }
 
     private static double phases(double rounds, RoundOrder order) {

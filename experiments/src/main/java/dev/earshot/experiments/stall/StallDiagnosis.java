@@ -192,7 +192,7 @@ public final class StallDiagnosis {
             return Optional.empty();
         }
         Timeouts timeouts =
-                it.timeout().forProcess(it.n(), it.protocol().rounds().size());
+                it.policy().timeouts().forProcess(it.n(), it.protocol().rounds().size());
         // a synchronous algorithm does not back off
         boolean isFirst = ProgressRules.of(it.protocol(), it.n(), it.policy()).timing() == ProgressRules.Timing.ALWAYS;
         long largest = timeouts.nanos(0, isFirst ? 0 : MANY);

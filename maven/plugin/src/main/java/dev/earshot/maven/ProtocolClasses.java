@@ -1,9 +1,9 @@
 package dev.earshot.maven;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.ClassPathLoader;
-import dev.earshot.specs.loading.ProtocolScanner;
-import dev.earshot.specs.loading.ProtocolScanner.Found;
+import dev.earshot.specs.engine.loading.ClassPathLoader;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ProtocolScanner.Found;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,15 +42,11 @@ class MoreInvariantsTest {
 
     /** What is claimed of decisions, if the round in which votes are counted is not proved to keep it. */
     private static List<String> open(Protocol<?> protocol) {
-        List<ProofObligation> kept =
-                Obligations.of(Reader.create()
-                                .read(protocol)
-                                .system()
-                                .orElseThrow()
-                                .model())
-                        .stream()
-                        .filter(obligation -> obligation.name().startsWith("Vote keeps: a decision "))
-                        .toList();
+        List<ProofObligation> kept = Obligations.of(
+                        Reader.create().read(protocol).system().orElseThrow())
+                .stream()
+                .filter(obligation -> obligation.name().startsWith("Vote keeps: a decision "))
+                .toList();
         assertThat(kept).isNotEmpty();
         Prover prover = new Prover(Settings.USUAL);
         return kept.stream()

@@ -51,7 +51,6 @@ final class IntegerVote extends RoundProcess<Integer, Integer> {
     }
 
     /** With the forms of the claims that name the fields of the decision. */
-    @SuppressWarnings("deprecation")
     static void claims(Spec<IntegerVote> spec) {
         spec.invariant(
                 "two thirds hold the result",
@@ -63,9 +62,9 @@ final class IntegerVote extends RoundProcess<Integer, Integer> {
         spec.invariant(
                 "estimates are inputs",
                 (init, now) -> now.forAll(p -> init.exists(q -> q.estimate.equals(p.estimate))));
-        spec.property("agreement", Consensus.agreement(p -> p.done, p -> p.result));
-        spec.property("validity", Consensus.validity(p -> p.estimate, p -> p.done, p -> p.result));
-        spec.step("irrevocability", Consensus.irrevocability(p -> p.done, p -> p.result));
+        spec.property("agreement", Consensus.agreement());
+        spec.property("validity", Consensus.validity(p -> p.estimate));
+        spec.step("irrevocability", Consensus.irrevocability());
         spec.termination("all decide")
                 .when(PerRound.uniformMoreThan(2, 3))
                 .then("one estimate", g -> g.forAll(p -> g.forAll(q -> p.estimate.equals(q.estimate))))

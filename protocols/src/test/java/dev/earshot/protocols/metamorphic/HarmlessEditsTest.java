@@ -2,7 +2,7 @@ package dev.earshot.protocols.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
+import dev.earshot.verifier.prove.smt.SmallGroups;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +36,9 @@ record ObligationProof(Sequent sequent, int least, Outcome outcome, long units, 
         Reading reading = reader.read(protocol);
         assertThat(reading.refusals()).as(protocol.name()).isEmpty();
         Session session = new Session(
-                AuxiliaryInvariants.added(
-                        reader, protocol, reading.system().orElseThrow().model(), PROVER),
-                PROVER);
+                AuxiliaryInvariants.added(reader, protocol, reading.system().orElseThrow(), PROVER), PROVER);
         List<ProofObligation> obligations = session.proofObligations().stream()
-                .filter(it -> it.kind() != Obligation.Kind.POSSIBLE)
+                .filter(it -> it.kind() != ProofObligation.Kind.POSSIBLE)
                 .toList();
         List<ObligationProof> proofs = new ArrayList<>();
         for (ProofObligation obligation : obligations) {

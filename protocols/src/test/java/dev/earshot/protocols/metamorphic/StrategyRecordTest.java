@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.specs.sequence.Sequence;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -37,10 +37,7 @@ class AllMutantsTest {
     private static void judge(Entry entry, int slice) {
         Judge judge = JUDGES.computeIfAbsent(
                 entry.name(),
-                name -> new Judge(Reader.create()
-                        .read(entry.load(4, Map.of()))
-                        .orElseThrow()
-                        .model()));
+                name -> new Judge(Reader.create().read(entry.load(4, Map.of())).orElseThrow()));
         List<Mutant> mutants = judge.mutants();
         SurvivingMutants fates = new SurvivingMutants(entry.name());
         // each algorithm starts at another slice, or the first slices would be the longest

@@ -1,16 +1,16 @@
 package dev.earshot.protocols.mutation;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.reduction.Tier;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.SearchResult;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

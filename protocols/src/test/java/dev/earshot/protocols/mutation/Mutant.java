@@ -1,9 +1,8 @@
 package dev.earshot.protocols.mutation;
 
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -15,15 +14,15 @@ import java.util.Set;
  * @param round the place in the phase of the round that is different; absent if it is what all rounds assume
  */
 record Mutant(String name, OptionalInt round, RoundSystem system) {
-    private static final Set<Obligation.Kind> OF_ROUNDS =
-            Set.of(Obligation.Kind.KEPT, Obligation.Kind.STEP, Obligation.Kind.LINK);
-    private static final Set<Obligation.Kind> OF_ASSUMPTIONS = Set.of(
-            Obligation.Kind.INITIAL,
-            Obligation.Kind.KEPT,
-            Obligation.Kind.STEP,
-            Obligation.Kind.LINK,
-            Obligation.Kind.FOLLOWS,
-            Obligation.Kind.DEFINED);
+    private static final Set<ProofObligation.Kind> OF_ROUNDS =
+            Set.of(ProofObligation.Kind.KEPT, ProofObligation.Kind.STEP, ProofObligation.Kind.LINK);
+    private static final Set<ProofObligation.Kind> OF_ASSUMPTIONS = Set.of(
+            ProofObligation.Kind.INITIAL,
+            ProofObligation.Kind.KEPT,
+            ProofObligation.Kind.STEP,
+            ProofObligation.Kind.LINK,
+            ProofObligation.Kind.FOLLOWS,
+            ProofObligation.Kind.DEFINED);
 
     /** The obligations that the mistake changes; the others are those of the correct algorithm. */
     List<ProofObligation> obligations() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +57,6 @@ class MutationTest {
     private static RoundSystem read(String name) {
         return Reader.create()
                 .read(Catalog.find(name).orElseThrow().load(4, Map.of()))
-                .orElseThrow()
-                .model();
+                .orElseThrow();
     }
 }

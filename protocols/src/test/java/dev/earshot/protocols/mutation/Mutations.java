@@ -1,22 +1,21 @@
 package dev.earshot.protocols.mutation;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.formula.MailboxOperator.Kind;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.MailboxOperator;
+import dev.earshot.verifier.logic.formula.MailboxOperator.Kind;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -220,8 +219,8 @@ final class Mutations {
     }
 
     private static GuidedClaim replaced(GuidedClaim claim, Term part, Term other) {
-        List<StatedClaim.At> at = claim.at().stream()
-                .map(it -> new StatedClaim.At(
+        List<GuidedClaim.At> at = claim.at().stream()
+                .map(it -> new GuidedClaim.At(
                         it.round(), Rewriting.rewrite(it.formula(), each -> each == part ? other : each), it.defined()))
                 .toList();
         return new GuidedClaim(claim.kind(), claim.name(), claim.where(), at);

@@ -1,19 +1,18 @@
 package dev.earshot.protocols.mutation;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tense;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +65,7 @@ final class Original {
     /** Leaves out how the round writes the fields that an invariant or a good round does not speak of. */
     private Sequent withoutOtherFields(ProofObligation obligation) {
         Sequent whole = obligation.alternatives().get(0);
-        if (obligation.kind() == Obligation.Kind.STEP) {
+        if (obligation.kind() == ProofObligation.Kind.STEP) {
             return whole;
         }
         Labelled round = new Premises(system).relationOf(obligation.round());

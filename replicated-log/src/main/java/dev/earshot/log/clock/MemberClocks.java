@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * readings. So the spans of a round may be compared, whereas readings of different times could all be wrong in turn.
  */
 public final class MemberClocks {
-    /** The reading of a member whose frames have none, as before version 2 of the wire. */
-    static final long UNTOLD = 0;
 
     /** A clock that differs by more than this is reported. */
     static final long FAR = 5000;
@@ -153,8 +151,7 @@ public final class MemberClocks {
             return false;
         }
         roundTrips.add(member, own.most() - askedAt);
-        long shown = wall == UNTOLD ? own.wall() : wall;
-        peer.last = new Reading(askedIn, askedAt, new Span(shown - own.least(), shown - askedAt));
+        peer.last = new Reading(askedIn, askedAt, new Span(wall - own.least(), wall - askedAt));
         hasNewcomer |= peer.beforeRound == null;
         changes++;
         report(member, peer);

@@ -13,6 +13,6 @@ public sealed interface BatchItem permits RequestChunk, BatchItem.Takeover, Batc
     /** The member with this disk has caught up, and takes the seat of its name. */
     record MemberJoined(String name, long disk) implements BatchItem {}
 
-    /** All members speak version 2 of the wire, so the log has level 2 from here on. Earlier releases refuse this part. */
+    /** The leader has heard all members, so the log has level 2 from here on. */
     record Upgraded() implements BatchItem {}
 }

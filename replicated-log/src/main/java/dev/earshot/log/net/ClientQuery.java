@@ -17,9 +17,9 @@ public interface ClientQuery {
         LINEARIZABLE,
         LEASE,
         STALE,
-        /** A piece of a backup; since wire 2. */
+        /** A piece of a backup. */
         BACKUP,
-        /** Why the log does not serve; since wire 2. */
+        /** Why the log does not serve. */
         DIAGNOSIS
     }
 

@@ -1,6 +1,5 @@
 package dev.earshot.log.net;
 
-import dev.earshot.log.message.LogFrame;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.tls.Tls;
@@ -11,18 +10,18 @@ import java.nio.ByteBuffer;
  * The first envelope in each direction; see {@link ConnectionSettings} for its components.
  *
  * @param identity the bytes of a member's {@link Identity}; empty for a client
- * @param version the highest that the sender and this release speak
  */
 @SuppressWarnings("ArrayRecordComponent")
-record ConnectionHello(String group, String name, String address, long timeout, byte[] identity, int version) {
+record ConnectionHello(String group, String name, String address, long timeout, byte[] identity) {
     static final int LARGEST = 2 * Identity.LARGEST;
     static final String FOREIGN = "it does not speak the protocol of a replicated log";
 
     private static final int MAGIC = 0x45534c47;
-    private static final int OLDEST = 1;
+    /** The version of the wire format. */
+    private static final int VERSION = 2;
 
     static ConnectionHello of(ConnectionSettings self, byte[] identity) {
-        return new ConnectionHello(self.group(), self.name(), self.address(), self.timeout(), identity, LogFrame.WIRE);
+        return new ConnectionHello(self.group(), self.name(), self.address(), self.timeout(), identity);
     }
 
     boolean isClient() {
@@ -31,7 +30,7 @@ record ConnectionHello(String group, String name, String address, long timeout, 
 
     ByteBuf write() {
         ByteBuf out = EnvelopeFormat.begin(EnvelopeFormat.HELLO, identity.length);
-        out.writeInt(MAGIC).writeShort(OLDEST).writeShort(version);
+        out.writeInt(MAGIC).writeShort(VERSION).writeShort(VERSION);
         EnvelopeFormat.write(group, out);
         EnvelopeFormat.write(name, out);
         EnvelopeFormat.write(address, out);
@@ -48,17 +47,17 @@ record ConnectionHello(String group, String name, String address, long timeout, 
         EnvelopeFormat.require(in.getInt() == MAGIC, FOREIGN);
         int lowest = in.getChar();
         int highest = in.getChar();
-        if (lowest > LogFrame.WIRE || highest < OLDEST) {
+        if (lowest > VERSION || highest < VERSION) {
             throw new RefusedException("one end speaks the versions " + lowest + " to " + highest + " of the log's wire"
-                    + " format, and the other " + OLDEST + " to " + LogFrame.WIRE + "; upgrade the older one");
+                    + " format, and the other " + VERSION + "; upgrade the older one"
+                    + (highest < VERSION ? " to 0.9.0 first" : ""));
         }
         ConnectionHello hello = new ConnectionHello(
                 EnvelopeFormat.name(in),
                 EnvelopeFormat.name(in),
                 EnvelopeFormat.name(in),
                 EnvelopeFormat.natural(in),
-                EnvelopeFormat.bytes(in, Identity.LARGEST),
-                Math.min(highest, LogFrame.WIRE));
+                EnvelopeFormat.bytes(in, Identity.LARGEST));
         in.position(in.limit());
         return hello;
     }

@@ -15,11 +15,10 @@ final class EnvelopeFormat {
     static final byte HELLO = 0;
     static final byte REFUSAL = 1;
     static final byte PING = 2;
-    static final byte FRAME = 3;
     static final byte RELAY = 4;
     static final byte QUESTION = 5;
     static final byte REPLY = 6;
-    static final byte FRAME_2 = 7;
+    static final byte FRAME = 7;
 
     static final String UNKNOWN = "an envelope is of an unknown kind";
 

@@ -68,10 +68,8 @@ final class FrameFormat {
 
     private static ByteBuf begin(LogFrame frame, int bytes) {
         RollbackStamp stamp = frame.stamp();
-        ByteBuf out = EnvelopeFormat.begin(frame.wire() == 1 ? EnvelopeFormat.FRAME : EnvelopeFormat.FRAME_2, bytes);
-        if (frame.wire() > 1) {
-            out.writeLong(frame.millis()).writeBoolean(stamp != null);
-        }
+        ByteBuf out = EnvelopeFormat.begin(EnvelopeFormat.FRAME, bytes);
+        out.writeLong(frame.millis()).writeBoolean(stamp != null);
         if (stamp != null) {
             write(stamp.own(), out);
             write(stamp.yours(), out);
@@ -184,7 +182,10 @@ final class FrameFormat {
 
     /** Reads the body of an envelope, to its end. */
     LogFrame read(ByteBuffer in) {
-        LogFrame frame = new LogFrame(in.getLong(), in.getLong(), EnvelopeFormat.flag(in), new ArrayList<>(1));
+        long millis = in.getLong();
+        RollbackStamp stamp = EnvelopeFormat.flag(in) ? new RollbackStamp(mark(in), mark(in), mark(in)) : null;
+        LogFrame frame =
+                new LogFrame(in.getLong(), in.getLong(), EnvelopeFormat.flag(in), new ArrayList<>(1), millis, stamp);
         int items = ITEMS;
         while (in.hasRemaining()) {
             String log = EnvelopeFormat.name(in);
@@ -283,14 +284,6 @@ final class FrameFormat {
 
     private static void write(SyncPoint mark, ByteBuf out) {
         out.writeLong(mark.disk()).writeLong(mark.start()).writeLong(mark.position());
-    }
-
-    /** Reads the body of an envelope of wire 2, which ends with a frame of wire 1. */
-    LogFrame read2(ByteBuffer in) {
-        long millis = in.getLong();
-        RollbackStamp stamp = EnvelopeFormat.flag(in) ? new RollbackStamp(mark(in), mark(in), mark(in)) : null;
-        LogFrame rest = read(in);
-        return new LogFrame(rest.disk(), rest.boot(), rest.hears(), rest.packets(), 2, millis, stamp);
     }
 
     private static SyncPoint mark(ByteBuffer in) {

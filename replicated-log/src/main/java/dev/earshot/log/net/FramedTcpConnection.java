@@ -84,7 +84,6 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
     private @Nullable Receiver receiver;
     private @Nullable Future<?> timer;
     private String failure = "";
-    private int version;
     private int silentTicks;
     private boolean wrote;
     private boolean received;
@@ -176,11 +175,6 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
         if (timer != null) {
             timer.cancel(false);
         }
-    }
-
-    /** The version of the wire format, once the hello has come. */
-    int version() {
-        return version;
     }
 
     boolean isOpen() {
@@ -331,7 +325,6 @@ final class FramedTcpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         receiver = greeted;
-        version = hello.version();
         stopTimer();
         long tick = Math.max(Math.max(self.timeout(), hello.timeout()) / TICKS_PER_TIMEOUT, 1_000_000);
         timer = channel.eventLoop().scheduleWithFixedDelay(() -> tick(greeted), tick, tick, TimeUnit.NANOSECONDS);

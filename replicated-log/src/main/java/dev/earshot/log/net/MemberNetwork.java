@@ -225,7 +225,7 @@ public final class MemberNetwork {
         if (link == null || !link.connection.isOpen()) {
             peer.dial();
         } else if (link.connection.hasRoom()) {
-            format.write(frame.on(link.connection.version()), link::send);
+            format.write(frame, link::send);
         }
     }
 
@@ -344,9 +344,8 @@ public final class MemberNetwork {
                 peer.link = this;
             }
             if (kind != EnvelopeFormat.PING) {
-                EnvelopeFormat.require(
-                        kind == EnvelopeFormat.FRAME || kind == EnvelopeFormat.FRAME_2, EnvelopeFormat.UNKNOWN);
-                listener.receive(peer.name, kind == EnvelopeFormat.FRAME ? format.read(in) : format.read2(in));
+                EnvelopeFormat.require(kind == EnvelopeFormat.FRAME, EnvelopeFormat.UNKNOWN);
+                listener.receive(peer.name, format.read(in));
             }
         }
 

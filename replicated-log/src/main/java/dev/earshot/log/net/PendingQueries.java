@@ -1,6 +1,5 @@
 package dev.earshot.log.net;
 
-import dev.earshot.log.message.LogFrame;
 import dev.earshot.log.session.RequestFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,11 +23,6 @@ final class PendingQueries {
             this.question = question;
             this.id = id;
             this.born = born;
-        }
-
-        boolean suits(FramedTcpConnection connection) {
-            return connection.version() > 1
-                    || (question.kind() != ClientQuery.Kind.BACKUP && question.kind() != ClientQuery.Kind.DIAGNOSIS);
         }
 
         int weight() {
@@ -66,12 +60,6 @@ final class PendingQueries {
             askedBytes += next.weight();
             send(next, to, now);
         }
-        if (to.version() < LogFrame.WIRE) {
-            asked.values().stream()
-                    .filter(open -> !open.suits(to))
-                    .toList()
-                    .forEach(open -> remove(open).refused("the member runs a release before 0.5.0; upgrade it first"));
-        }
     }
 
     /** Sends those again that were last sent at least so long ago. */
@@ -85,9 +73,7 @@ final class PendingQueries {
 
     private static void send(Open open, FramedTcpConnection to, long now) {
         open.sent = now;
-        if (open.suits(to)) {
-            to.write(ClientWireFormat.question(open.id, open.question.kind(), open.question.bytes()));
-        }
+        to.write(ClientWireFormat.question(open.id, open.question.kind(), open.question.bytes()));
     }
 
     /** Whether the question is open, and this is the first time that its answer is put off. */

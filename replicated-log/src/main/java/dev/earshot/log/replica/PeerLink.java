@@ -22,7 +22,6 @@ final class PeerLink {
     long disk;
 
     long boot;
-    int wire;
     long heardAt;
 
     /** Whether frames pass both ways. A new contact has that credit for one timeout. */

@@ -125,7 +125,7 @@ final class ProposalQueue {
     /** The batch for the slot, which is empty if nothing waits. */
     LogBatch take(long slot) {
         List<BatchItem> parts = new ArrayList<>(seated);
-        if (state.level < ReplicatedState.LEVEL && allAreUpgraded()) {
+        if (state.level < ReplicatedState.LEVEL && allAreHeard()) {
             parts.add(new BatchItem.Upgraded());
         }
         long time = clock.propose();
@@ -141,11 +141,10 @@ final class ProposalQueue {
         return new LogBatch(time, nonce++, host.name, parts);
     }
 
-    private boolean allAreUpgraded() {
+    private boolean allAreHeard() {
         return state.membership.eras().stream()
                 .flatMap(era -> era.config().seats().stream())
-                .allMatch(seat ->
-                        seat.name().equals(host.name) || host.contact(seat.name()).wire >= ReplicatedState.LEVEL);
+                .allMatch(seat -> seat.name().equals(host.name) || host.contact(seat.name()).boot != 0);
     }
 
     /** Hands over all chunks, because this member does not lead. */

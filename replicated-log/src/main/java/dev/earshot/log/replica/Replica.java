@@ -125,7 +125,7 @@ public final class Replica {
         return clock;
     }
 
-    /** 2 from the first batch after all members were heard on wire 2, and 1 before. Any thread may ask. */
+    /** 2 from the first batch after all members were heard, and 1 before. Any thread may ask. */
     public int level() {
         return state.level;
     }

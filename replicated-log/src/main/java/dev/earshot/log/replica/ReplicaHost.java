@@ -175,7 +175,6 @@ public final class ReplicaHost {
         contact.urgent |= !frame.hears() && now - contact.heardAt > settings.timeout();
         contact.disk = frame.disk();
         contact.boot = frame.boot();
-        contact.wire = frame.wire();
         contact.heardAt = now;
         contact.transit.received(true, now);
         boolean reachable = frame.hears() && !guard.isHeld();
@@ -367,7 +366,6 @@ public final class ReplicaHost {
                             boot,
                             diskWorks && hears(contact),
                             packets,
-                            LogFrame.WIRE,
                             ports.millis(),
                             guard.stamp(contact.name)));
         }

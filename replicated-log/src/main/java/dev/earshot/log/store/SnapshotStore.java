@@ -1,11 +1,10 @@
 package dev.earshot.log.store;
 
 import dev.earshot.runtime.storage.StorageVolume;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -57,13 +56,8 @@ final class SnapshotStore {
         String hint = log.replaceAll("[^0-9a-zA-Z]", "").toLowerCase(Locale.ROOT);
         ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * log.length());
         chars.asCharBuffer().put(log);
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(chars.array());
-            return "snapshot-" + hint.substring(0, Math.min(24, hint.length())) + "-"
-                    + HexFormat.of().formatHex(hash, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return "snapshot-" + hint.substring(0, Math.min(24, hint.length())) + "-"
+                + HexFormat.of().formatHex(Sha256.of(chars.array()), 0, 16);
     }
 
     static String name(String key, long slot) {

@@ -268,16 +268,4 @@ class LogClockTest {
         assertThat(clocks.answered("p1", echo, date - HOUR)).isFalse();
         assertThat(clocks.answered("p1", clocks.echo(), date)).isTrue();
     }
-
-    @Test
-    void among_members_that_tell_no_time_the_own_clock_counts() {
-        start(date - HOUR);
-
-        for (int round = 0; round < 2; round++) {
-            clocks.nextRound();
-            clocks.answered("p1", clocks.echo(), MemberClocks.UNTOLD);
-        }
-
-        assertThat(errorAfter(0)).isZero();
-    }
 }

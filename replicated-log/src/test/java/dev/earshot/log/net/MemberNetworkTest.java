@@ -88,7 +88,7 @@ class MemberNetworkTest {
     }
 
     private static byte[] hello(String name, RecordingNetwork at) {
-        return Samples.bytes(new ConnectionHello("shop", name, at.address, 0, IDENTITY, 1).write());
+        return Samples.bytes(new ConnectionHello("shop", name, at.address, 0, IDENTITY).write());
     }
 
     /** A member that the test plays, once the station has answered its hello. */
@@ -184,7 +184,7 @@ class MemberNetworkTest {
         Map<String, String> causes = Map.of(
                 "02000001", "an envelope is not of 1 to 33554432 bytes",
                 "0000000163", "an envelope is of an unknown kind",
-                "000000020300", "an envelope ends early",
+                "000000020700", "an envelope ends early",
                 "000000020200", "an envelope has trailing bytes");
         call(p1, "p0", p0.address);
         exchange(p1, "p1", p0, "p0");
@@ -232,10 +232,10 @@ class MemberNetworkTest {
                         .array());
         twin.getOutputStream().write(hello("p0", p0));
         client.getOutputStream()
-                .write(Samples.bytes(new ConnectionHello("bank", "client", "log", 0, new byte[0], 1).write()));
+                .write(Samples.bytes(new ConnectionHello("bank", "client", "log", 0, new byte[0]).write()));
 
         assertThat(refusal(later))
-                .isEqualTo("one end speaks the versions 3 to 4 of the log's wire format, and the other 1 to 2;"
+                .isEqualTo("one end speaks the versions 3 to 4 of the log's wire format, and the other 2;"
                         + " upgrade the older one");
         assertThat(refusal(twin)).isEqualTo("both ends are p0; give each member a name of its own");
         assertThat(refusal(client))

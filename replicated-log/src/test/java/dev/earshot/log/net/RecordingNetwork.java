@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A network on a free port of loopback, without logs, that records what it is told. */
 final class RecordingNetwork implements MemberNetwork.Listener {
-    static final LogFrame HEARTBEAT = new LogFrame(0, 0, false, List.of());
+    static final LogFrame HEARTBEAT = new LogFrame(0, 0, false, List.of(), 0, null);
 
     /** A frame that is no heartbeat. */
     record Arrival(String from, LogFrame frame) {}

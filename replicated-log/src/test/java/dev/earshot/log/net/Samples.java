@@ -82,7 +82,7 @@ final class Samples {
     private Samples() {}
 
     static LogFrame frame(List<LogMessage> messages) {
-        return new LogFrame(21, -22, true, List.of(new LogPacket("orders", -24, 40, 92, 44, 38, messages)));
+        return new LogFrame(21, -22, true, List.of(new LogPacket("orders", -24, 40, 92, 44, 38, messages)), 0, null);
     }
 
     /** The bytes of an envelope, which is released. */

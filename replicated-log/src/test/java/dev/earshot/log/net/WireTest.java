@@ -35,8 +35,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class WireTest {
     /** The labels of the frozen lines that differ from the names of their classes. No name is on the wire. */
@@ -51,18 +49,17 @@ class WireTest {
     private record Case(String name, Object value, byte[] bytes, Function<ByteBuffer, Object> reader) {}
 
     private List<Case> cases() {
-        return Stream.concat(casesOf1().stream(), casesOf2().stream()).toList();
+        return Stream.concat(casesOfMessages().stream(), casesOfStampsAndQuestions().stream())
+                .toList();
     }
 
-    /** What version 2 adds. */
-    private List<Case> casesOf2() {
+    private List<Case> casesOfStampsAndQuestions() {
         List<Case> cases = new ArrayList<>();
-        ConnectionHello hello = new ConnectionHello("shop", "p0", "", 1, new byte[0], 2);
-        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
+
         for (RollbackStamp stamp : Arrays.asList(
                 null, new RollbackStamp(new SyncPoint(21, 2, 3), new SyncPoint(4, 5, 6), new SyncPoint(21, 8, 9)))) {
-            LogFrame frame = new LogFrame(21, -22, true, List.of(), 2, 23, stamp);
-            cases.add(new Case("heartbeat", frame, write(frame).get(0), format::read2));
+            LogFrame frame = new LogFrame(21, -22, true, List.of(), 23, stamp);
+            cases.add(new Case("heartbeat", frame, write(frame).get(0), format::read));
         }
         for (ClientQuery.Kind kind : List.of(ClientQuery.Kind.BACKUP, ClientQuery.Kind.DIAGNOSIS)) {
             cases.add(new Case(
@@ -77,17 +74,16 @@ class WireTest {
         return cases;
     }
 
-    private List<Case> casesOf1() {
+    private List<Case> casesOfMessages() {
         List<Case> cases = new ArrayList<>();
         for (LogMessage message : Samples.MESSAGES) {
             LogFrame frame = Samples.frame(List.of(message));
             cases.add(new Case(
                     message.getClass().getSimpleName(), frame, write(frame).get(0), format::read));
         }
-        LogFrame heartbeat = new LogFrame(21, -22, false, List.of());
+        LogFrame heartbeat = new LogFrame(21, -22, false, List.of(), 0, null);
         cases.add(new Case("heartbeat", heartbeat, write(heartbeat).get(0), format::read));
-        ConnectionHello hello =
-                new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}, 1);
+        ConnectionHello hello = new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2});
         cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
         cases.add(new Case(
                 "relay", Samples.CHUNK, Samples.bytes(ClientWireFormat.relay(Samples.CHUNK)), EnvelopeFormat::chunk));
@@ -150,17 +146,26 @@ class WireTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void each_version_has_its_frozen_bytes(int version) throws IOException {
-        List<String> written = (version == 1 ? casesOf1() : casesOf2())
-                .stream()
-                        .map(each -> FROZEN_LABELS.getOrDefault(each.name(), each.name()) + " "
-                                + HexFormat.of().formatHex(each.bytes()))
-                        .toList();
+    @Test
+    void a_member_of_0_9_0_is_accepted_and_one_that_speaks_only_version_1_is_refused() {
+        String hello = "000000270045534c470001000%d0000000473686f7000000002703000000000000000000000000100000000";
 
-        try (InputStream frozen =
-                Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/" + version + ".txt"))) {
+        assertThat(ConnectionHello.read(body(HexFormat.of().parseHex(hello.formatted(2))))
+                        .name())
+                .isEqualTo("p0");
+        assertThatThrownBy(() -> ConnectionHello.read(body(HexFormat.of().parseHex(hello.formatted(1)))))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageEndingWith("upgrade the older one to 0.9.0 first");
+    }
+
+    @Test
+    void the_bytes_are_the_frozen_ones() throws IOException {
+        List<String> written = cases().stream()
+                .map(each -> FROZEN_LABELS.getOrDefault(each.name(), each.name()) + " "
+                        + HexFormat.of().formatHex(each.bytes()))
+                .toList();
+
+        try (InputStream frozen = Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/2.txt"))) {
             assertThat(written)
                     .isEqualTo(new String(frozen.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()
@@ -221,7 +226,7 @@ class WireTest {
                 .mapToObj(i -> new LogPacket("log" + i, 1, i, i, i, i, List.of(new LogMessage.Fetch())))
                 .toList();
 
-        List<byte[]> envelopes = write(new LogFrame(1, 2, true, packets));
+        List<byte[]> envelopes = write(new LogFrame(1, 2, true, packets, 0, null));
 
         assertThat(envelopes.size()).isEqualTo(2);
         assertThat(packets(envelopes).equals(packets)).isTrue();

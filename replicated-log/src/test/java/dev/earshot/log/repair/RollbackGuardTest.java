@@ -42,8 +42,7 @@ class RollbackGuardTest {
         }
 
         boolean isHeardBy(Member other) {
-            return other.guard.admits(
-                    name, new LogFrame(store.disk(), 1, true, List.of(), 2, 1, guard.stamp(other.name)));
+            return other.guard.admits(name, new LogFrame(store.disk(), 1, true, List.of(), 1, guard.stamp(other.name)));
         }
 
         boolean greets(Member other) {

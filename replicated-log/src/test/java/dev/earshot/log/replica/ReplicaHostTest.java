@@ -44,6 +44,7 @@ import java.util.zip.CheckedOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The member p2, whose peers, clock and syncs the test plays. */
 class ReplicaHostTest {
@@ -105,7 +106,7 @@ class ReplicaHostTest {
         LogPacket fetch = new LogPacket("a", 1, 0, 0, 0, 0, List.of(new LogMessage.Fetch()));
 
         for (int i = 0; i < 2; i++) {
-            host.receive("p1", new LogFrame(DISK, 1, true, List.of(fetch)));
+            host.receive("p1", new LogFrame(DISK, 1, true, List.of(fetch), 0, null));
             host.step();
         }
         assertThat(sent(LogMessage.Decided.class)).hasSize(3);
@@ -204,15 +205,17 @@ class ReplicaHostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "1, false", "2, true"})
-    void the_level_is_raised_only_if_even_a_learner_was_heard_on_wire_2(int wire, boolean isRaised) {
+    @ValueSource(booleans = {false, true})
+    void the_level_is_raised_only_if_even_a_learner_was_heard(boolean isHeard) {
         ReplicaHost leader = host(new MemoryStore(DISK));
         Replica log = leader.open("a", new Stateless());
         LogMessage genesis = new LogMessage.Genesis(new MembershipConfig(
                 List.of(new ConfiguredMember("p1", "p1", DISK, ConfiguredMember.Role.LEARNER), voter("p2")), "p2", 0));
-        leader.receive("p0", new LogFrame(DISK, 1, true, List.of(new LogPacket("a", 1, 0, 0, 0, 0, List.of(genesis)))));
-        if (wire > 0) {
-            leader.receive("p1", new LogFrame(DISK, 1, true, List.of(), wire, 0, null));
+        leader.receive(
+                "p0",
+                new LogFrame(DISK, 1, true, List.of(new LogPacket("a", 1, 0, 0, 0, 0, List.of(genesis))), 0, null));
+        if (isHeard) {
+            leader.receive("p1", new LogFrame(DISK, 1, true, List.of(), 0, null));
         }
 
         log.relay(RequestChunk.of(1, 0, 1, 0, RequestChunk.Kind.COMMAND, new byte[1][1]), answers -> {});
@@ -221,7 +224,7 @@ class ReplicaHostTest {
         }
 
         assertThat(log.applied()).isOne();
-        assertThat(log.level()).isEqualTo(isRaised ? 2 : 1);
+        assertThat(log.level()).isEqualTo(isHeard ? 2 : 1);
     }
 
     @Test
@@ -251,7 +254,7 @@ class ReplicaHostTest {
             LogMessage genesis = new LogMessage.Genesis(new MembershipConfig(GENESIS.seats(), "p2", 0));
             geneses.add(new LogPacket("log" + log, 1, 0, 0, 0, 0, List.of(genesis)));
         }
-        leader.receive("p0", new LogFrame(DISK, 1, true, geneses));
+        leader.receive("p0", new LogFrame(DISK, 1, true, geneses, 0, null));
         leader.step();
         answerEchoes(leader);
         leader.replicas()
@@ -370,7 +373,8 @@ class ReplicaHostTest {
                 snapshot(3),
                 new LogMessage.Probe(2, false))) {
             damaged.receive(
-                    "p0", new LogFrame(DISK, 1, true, List.of(new LogPacket("a", 1, 3, 0, 3, 0, List.of(message)))));
+                    "p0",
+                    new LogFrame(DISK, 1, true, List.of(new LogPacket("a", 1, 3, 0, 3, 0, List.of(message))), 0, null));
             while (!syncs.isEmpty()) {
                 syncs.removeFirst().run();
             }
@@ -391,7 +395,9 @@ class ReplicaHostTest {
                         DISK,
                         1,
                         true,
-                        List.of(new LogPacket("a", LogLineage.after(1, 5), 9, 9, 9, 0, List.of(status)))));
+                        List.of(new LogPacket("a", LogLineage.after(1, 5), 9, 9, 9, 0, List.of(status))),
+                        0,
+                        null));
         host.step();
 
         assertThat(sent)
@@ -438,7 +444,8 @@ class ReplicaHostTest {
     private List<Integer> proposals() {
         return sent(LogMessage.RoundMessage.class).stream()
                 .distinct()
-                .map(said -> ((LogBatch) said.payload()).parts().size())
+                .map(said -> (int) ((LogBatch) said.payload())
+                        .parts().stream().filter(RequestChunk.class::isInstance).count())
                 .toList();
     }
 
@@ -452,7 +459,7 @@ class ReplicaHostTest {
 
     private void hearDiskOfP1(long disk, long commit) {
         LogPacket packet = new LogPacket("a", 1, commit, 0, commit, 0, List.of(new LogMessage.Status(true, false)));
-        host.receive("p1", new LogFrame(disk, disk, true, List.of(packet)));
+        host.receive("p1", new LogFrame(disk, disk, true, List.of(packet), 0, null));
         host.step();
         sync();
     }
@@ -472,7 +479,7 @@ class ReplicaHostTest {
 
     private void receive(String from, long commit, LogMessage message) {
         LogPacket packet = new LogPacket("a", 1, commit, commit, commit, 0, List.of(message));
-        host.receive(from, new LogFrame(DISK, 1, true, List.of(packet)));
+        host.receive(from, new LogFrame(DISK, 1, true, List.of(packet), 0, null));
         host.step();
         answerEchoes(host);
     }
@@ -482,7 +489,7 @@ class ReplicaHostTest {
             Echo echo = echoes.removeFirst();
             PeerLink contact = of.contact(echo.to());
             LogPacket absent = new LogPacket(echo.log(), 0, -1, 0, 0, 0, List.of(new LogMessage.Absent()));
-            of.receive(echo.to(), new LogFrame(contact.disk, contact.boot, true, List.of(absent)));
+            of.receive(echo.to(), new LogFrame(contact.disk, contact.boot, true, List.of(absent), 0, null));
             of.step();
         }
     }

@@ -60,16 +60,6 @@ public final class GroupBuilder<I, O> {
         return this;
     }
 
-    /**
-     * How rounds are run.
-     *
-     * @deprecated use {@link #policy(RoundPolicy)}
-     */
-    @Deprecated(since = "0.2.0")
-    public GroupBuilder<I, O> policy(dev.earshot.runtime.core.RoundPolicy rounds) {
-        return policy(Objects.requireNonNull(rounds, "policy").current());
-    }
-
     /** What happens to messages from the start. */
     public GroupBuilder<I, O> faults(Faults network) {
         faults = Objects.requireNonNull(network, "faults");

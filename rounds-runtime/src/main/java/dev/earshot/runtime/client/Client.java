@@ -7,6 +7,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Daemons;
@@ -229,7 +230,8 @@ public final class Client implements AutoCloseable {
         String who = "p" + p + " at " + where.host() + ":" + where.clientPort();
         Optional<String> difference;
         try {
-            difference = wire.own().differenceForReader(greeting.identity());
+            Identity other = greeting.identity();
+            difference = Wire.refusalOf(greeting.wire()).or(() -> wire.own().differenceForReader(other));
         } catch (MalformedException e) {
             throw new RefusedException(
                     who + " is not a member: " + e.getMessage() + "; check that no other program uses this port");

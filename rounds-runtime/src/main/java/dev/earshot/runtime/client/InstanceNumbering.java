@@ -20,7 +20,7 @@ final class InstanceNumbering {
         }
     }
 
-    /** A member's status has this highest number. One of wire 1 reports a far number too, which hides the others. */
+    /** A member's status has this highest number. A far one hides the others. */
     void reported(long highest) {
         proposed(highest);
         isInformed |= highest <= FAR;

@@ -1,11 +1,11 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.StateAliases;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.StateAliases;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

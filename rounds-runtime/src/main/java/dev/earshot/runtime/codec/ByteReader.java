@@ -1,8 +1,14 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 
-/** Reads untrusted bytes. */
+/**
+ * Reads untrusted bytes.
+ *
+ * @hidden
+ */
+@Internal
 public final class ByteReader {
     /** The maximum nesting depth of values. */
     private static final int DEEPEST = 256;

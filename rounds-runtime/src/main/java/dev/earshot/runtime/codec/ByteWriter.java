@@ -1,8 +1,14 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 
-/** Writes bytes to a growing array. */
+/**
+ * Writes bytes to a growing array.
+ *
+ * @hidden
+ */
+@Internal
 public final class ByteWriter {
     private byte[] bytes = new byte[256];
     private int size;

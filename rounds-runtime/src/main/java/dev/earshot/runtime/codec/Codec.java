@@ -1,9 +1,10 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueType;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -11,7 +12,9 @@ import java.util.Map;
  * Writes and reads values of one type, by what the type declares. Thread-safe.
  *
  * @param <T> the values
+ * @hidden
  */
+@Internal
 public final class Codec<T> {
     private final ValueCodec values;
 

@@ -1,12 +1,12 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.CollectionForm;
-import dev.earshot.specs.values.CollectionTraits;
-import dev.earshot.specs.values.ComparatorRegistry;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.CollectionForm;
+import dev.earshot.specs.engine.values.CollectionTraits;
+import dev.earshot.specs.engine.values.ComparatorRegistry;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,13 @@
 package dev.earshot.runtime.codec;
 
-/** Thrown if bytes do not have the expected format. Nothing of them has been used. */
+import dev.earshot.specs.api.Internal;
+
+/**
+ * Thrown if bytes do not have the expected format. Nothing of them has been used.
+ *
+ * @hidden
+ */
+@Internal
 public final class MalformedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -2,16 +2,20 @@ package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.types.TypeResolver;
 import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
  * Writes and reads the messages and results of one algorithm. The message types that its rounds declare determine the
  * format. The bytes name no class, and no class is looked up. Both ends have the same algorithm.
+ *
+ * @hidden
  */
+@Internal
 public final class MessageCodec {
     private final ValueCodec[] rounds;
     private final ValueCodec output;

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.TypeResolver;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.types.ObjectReflection;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.types.ObjectReflection;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

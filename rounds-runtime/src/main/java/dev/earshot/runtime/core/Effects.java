@@ -7,7 +7,10 @@ import dev.earshot.specs.api.Internal;
 /**
  * Receives the effects that a machine requests as it runs. Calls allocate nothing. An implementation must not call the
  * machine back.
+ *
+ * @hidden
  */
+@Internal
 public interface Effects {
     /** The process has its initial state. */
     default void started() {}

@@ -2,7 +2,6 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.progress.PeerRounds;
-import dev.earshot.specs.PidSet;
 import java.util.Arrays;
 
 /** The known progress of the other processes. */
@@ -104,17 +103,6 @@ final class Peers implements PeerRounds {
         return heard[from] < 0;
     }
 
-    /** Whether some others have been heard of in the round, and one that is neither suspected nor done has not. */
-    boolean isPartlyIn(int round, int self, PidSet suspected) {
-        int arrived = countArrived(round);
-        for (int q = 0; q < n && arrived > 0; q++) {
-            if (q != self && reached(q) < round && !isDone(q) && !suspected.contains(q)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** The highest round in which any was heard to be; -1 for none. */
     int highest() {
         int highest = -1;
@@ -127,10 +115,6 @@ final class Peers implements PeerRounds {
     /** Whether a majority, with this process, was last heard of in the round or in the one before. */
     boolean isMajorityAround(int round) {
         return 2 * (1 + countIn(Math.max(0, round - 1)) - countIn(round + 1)) > n;
-    }
-
-    boolean isAnyHeard() {
-        return Arrays.stream(heard).anyMatch(it -> it != 0);
     }
 
     boolean areAllDone() {

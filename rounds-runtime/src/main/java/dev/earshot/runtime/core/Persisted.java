@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 
 /**
@@ -9,5 +10,7 @@ import java.util.List;
  * @param states the values of its fields at the start of its last rounds; the last ones are those of that round
  * @param result what it had put out; null if nothing
  * @param resultRound the round after which it had done so
+ * @hidden
  */
+@Internal
 public record Persisted(int round, List<Object[]> states, Object result, int resultRound) {}

@@ -5,7 +5,6 @@ import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
@@ -25,7 +24,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
@@ -35,7 +34,9 @@ import java.util.Objects;
  * One process in a group: what its instances of an algorithm share. Not thread-safe, nor are its machines.
  *
  * @param <P> the process
+ * @hidden
  */
+@Internal
 public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Protocol<P> protocol;
     final int n;
@@ -90,8 +91,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Null unless instances share what their timed rounds learn. */
     final NetworkMemory memory;
 
-    /** The rule by which the member paces its instances; null if it leaves each to itself. */
-    private final RuntimeRule recovery;
+    private final boolean hasFlowControl;
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
@@ -114,18 +114,17 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.pristine = protocol.make();
         this.quick = (policy.ahead() + 1) * protocol.rounds().size();
         this.script = script;
-        this.synchroniser = script == null && policy.timeouts() instanceof SynchronisedTimeouts own
+        this.synchroniser = script == null && policy.synchroniser().isPresent()
                 ? Objects.requireNonNull(
-                        own.synchroniser().apply(ModelContext.of(site).as(ModelContext.Role.SYNCHRONISER)),
+                        policy.synchroniser().get().apply(ModelContext.of(site).as(ModelContext.Role.SYNCHRONISER)),
                         "the synchroniser")
                 : null;
         this.isSwift = synchroniser == null && policy.catchUp().equals(CatchUp.swift());
         this.regime = script == null ? ProgressRules.of(protocol, n, policy) : ProgressRules.scripted(n);
         this.blocks = regime.timing() == ProgressRules.Timing.AS_FALLBACK ? TimedPhaseSchedule.of(protocol, n) : null;
         this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
-        this.recovery = regime.recovery(policy);
-        this.mayProbePolicy = regime.switches().probesEveryPolicy()
-                || timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
+        this.hasFlowControl = regime.hasFlowControl(policy);
+        this.mayProbePolicy = timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
         this.sidelining = SidelinedMembers.isOnIn(this) ? newSidelining() : null;
@@ -279,13 +278,13 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The rule by which the timeouts of its instances may be {@linkplain RoundMachine#holdTimeouts held}, or null.
+     * Whether the timeouts of its instances may be {@linkplain RoundMachine#holdTimeouts held}.
      *
      * @hidden
      */
     @Internal
-    public RuntimeRule recovery() {
-        return recovery;
+    public boolean hasFlowControl() {
+        return hasFlowControl;
     }
 
     /**

@@ -1,10 +1,11 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
-import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.loading.UnlinkedCodeError;
+import dev.earshot.specs.engine.types.TotalOrderCheck;
 import dev.earshot.specs.lockstep.StepException;
-import dev.earshot.specs.types.TotalOrderCheck;
 import java.util.Optional;
 
 /**
@@ -60,7 +61,12 @@ public final class ProcessFailure extends RuntimeException {
                 cause);
     }
 
-    /** The code of the algorithm threw while a process was made. */
+    /**
+     * The code of the algorithm threw while a process was made.
+     *
+     * @hidden
+     */
+    @Internal
     public static ProcessFailure ofConstructor(ProcessContext<?> context, Throwable cause) {
         return ofAlgorithm(
                 "the constructor or rounds() of " + context.protocol.name() + " threw at " + context.self + " ",

@@ -39,7 +39,9 @@ import java.util.Map;
  * results may be told, since that is all that latecomers get.
  *
  * @param <P> the process
+ * @hidden
  */
+@Internal
 public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> {
     /** What leads to code of the author or of a policy. */
     private enum Trigger {
@@ -50,9 +52,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         TIMED_OUT,
         SUSPECTED,
         RECONNECTED,
-        RELEASED,
-        ROUSED,
-        SPARED
+        RELEASED
     }
 
     private record Original(int round, Pid sender) {}
@@ -117,9 +117,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> timer.resetBackoff();
-                case RELEASED -> release((Long) content);
-                case ROUSED -> takePart();
-                case SPARED -> waitAnewIfQuiet();
+                case RELEASED -> release();
             }
         } catch (Throwable thrown) {
             if (!failsProcess(thrown)) {
@@ -265,15 +263,14 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     }
 
     /**
-     * Rounds time out again, the current one after a whole timeout. They wait at least this long, if the policy backs
-     * off so far.
+     * Rounds time out again, the current one after a whole timeout.
      *
      * @hidden
      */
     @Internal
-    public void releaseTimeouts(long leastTimeout, long time) {
+    public void releaseTimeouts(long time) {
         at(time);
-        on(Trigger.RELEASED, context.self.index(), current, null, leastTimeout);
+        on(Trigger.RELEASED, context.self.index(), current, null, null);
     }
 
     /**
@@ -287,27 +284,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     }
 
     /**
-     * A quiet process sets its timer anew, since the {@linkplain TimerExtension#quietWait wait} has changed.
-     *
-     * @hidden
-     */
-    @Internal
-    public void restartQuietWait(long time) {
-        at(time);
-        on(Trigger.SPARED, context.self.index(), current, null, null);
-    }
-
-    /**
-     * Whether any other process has been heard of in the instance.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean hasHeardOthers() {
-        return others.isAnyHeard();
-    }
-
-    /**
      * Called before the start. The process begins with its timeouts held, and sends nothing until they are released or another process is heard of. To the others it is merely slow.
      *
      * @hidden
@@ -315,47 +291,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     @Internal
     public void startDormant() {
         isDormant = true;
-    }
-
-    /**
-     * A {@linkplain #startDormant dormant} process sends its first messages. Its timeouts stay held.
-     *
-     * @hidden
-     */
-    @Internal
-    public void rouse(long time) {
-        at(time);
-        on(Trigger.ROUSED, context.self.index(), current, null, null);
-    }
-
-    /**
-     * Whether the process has its result, and holds back its messages.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean isQuiet() {
-        return isRunning() && afterwards.isQuiet();
-    }
-
-    /**
-     * Whether the process has {@linkplain #startDormant sent nothing yet}.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean isDormant() {
-        return isDormant;
-    }
-
-    /**
-     * Whether the process has its result, and another one is known to be still on its way there.
-     *
-     * @hidden
-     */
-    @Internal
-    public boolean isAheadOfOthers() {
-        return isRunning() && missesLaggards();
     }
 
     /** Another process has put out its result. */

@@ -44,8 +44,6 @@ public final class RoundTimer {
     /** The timer of a round whose timeout is held. */
     private static final long HELD = TimeoutPolicy.LONGEST.toNanos();
 
-    private static final TimerExtension NO_EXTENSION = new TimerExtension() {};
-
     private final Rounds<?> rounds;
     private final ProcessContext<?> context;
     private final Timing timing;
@@ -57,8 +55,6 @@ public final class RoundTimer {
 
     /** Null unless the member has flow control. */
     private @Nullable TimeoutFloor floor;
-
-    private TimerExtension extension = NO_EXTENSION;
 
     /** How long earlier instances have had to wait in a round; usually 0. */
     private long leastWait;
@@ -82,9 +78,7 @@ public final class RoundTimer {
     /** Resets it for another instance. The floor stays. */
     void clear() {
         state = State.UNSET;
-        extension = NO_EXTENSION;
         timing.clear();
-        timing.learnAtMost(Long.MAX_VALUE);
     }
 
     /** The instance begins or resumes. */
@@ -141,8 +135,7 @@ public final class RoundTimer {
 
     /** Starts the round's timeout, and returns the time for which the timer is set. */
     private long timerFor(long ofPolicy) {
-        // 1. The rule memory, or the window: the round waits as long as earlier ones had to, if the policy goes that
-        // far.
+        // 1. The rule memory: the round waits as long as earlier ones had to, if the policy goes that far.
         timeout = ofPolicy < leastWait ? backedOffTowardsLeastWait(ofPolicy) : ofPolicy;
 
         // 2. Flow control: the timeout outlasts the measured round trips.
@@ -157,7 +150,7 @@ public final class RoundTimer {
         }
         // 4. A process that has its result only waits to be asked.
         if (rounds.afterwards.isQuiet()) {
-            return Math.min(HELD, extension.quietWait(timeout));
+            return Math.min(HELD, timeout);
         }
         // 5. A timed round wakes earlier, to repeat its messages.
         return rounds.pace == null ? timeout : rounds.pace.interval(timeout, rounds.now);
@@ -204,20 +197,16 @@ public final class RoundTimer {
     /** The rule is only a label: studies count all alike. */
     private RuntimeRule overridingRule() {
         if (isRaised || attempt.isHeld()) {
-            return recoveryRule();
+            return RuntimeRule.FLOW_CONTROL;
         }
         if (rounds.hasFallenBack()) {
             return RuntimeRule.FALLBACK;
         }
-        return leastWait > 0 && !wasHeld() ? RuntimeRule.MEMORY : recoveryRule();
-    }
-
-    RuntimeRule recoveryRule() {
-        return floor == null ? RuntimeRule.WINDOW : RuntimeRule.FLOW_CONTROL;
+        return leastWait > 0 && !wasHeld() ? RuntimeRule.MEMORY : RuntimeRule.FLOW_CONTROL;
     }
 
     /** Counts it as help that the process does not wait as its policy says. */
-    public void reportOverride() {
+    void reportOverride() {
         help.report(overridingRule());
     }
 
@@ -246,7 +235,7 @@ public final class RoundTimer {
     boolean putsOffTimeout() {
         boolean putsOff = attempt.isHeld() || waitsAnew();
         if (putsOff) {
-            help.report(recoveryRule());
+            help.report(RuntimeRule.FLOW_CONTROL);
         }
         return putsOff;
     }
@@ -257,16 +246,11 @@ public final class RoundTimer {
             setAlarm();
             return true;
         }
-        long wait = rounds.afterwards.hasBegun() ? 0 : extension.waitAnew();
-        if (wait > 0) {
-            leastWait = wait;
-            restart();
-        }
-        return wait > 0;
+        return false;
     }
 
     /** Whether the time exceeds the timeout by more than a quarter, so that a new timer is worth its delay. */
-    public boolean isMuchLonger(long nanos) {
+    private boolean isMuchLonger(long nanos) {
         return nanos > timeout + timeout / 4;
     }
 
@@ -294,7 +278,7 @@ public final class RoundTimer {
 
     /** A quiet process is asked for help, so a timer that was meant for its silence is void. */
     void endQuiet() {
-        if (rounds.isTimed() || extension.lingersLonger()) {
+        if (rounds.isTimed()) {
             unset();
         }
     }
@@ -308,12 +292,11 @@ public final class RoundTimer {
     }
 
     /** Rounds time out again, the current one after a whole timeout. */
-    void release(long leastTimeout) {
+    void release() {
         resumeClocks();
         timing.clear();
-        leastWait = Math.max(leastTimeout, context.memory == null ? 0 : context.memory.leastWait());
+        leastWait = context.memory == null ? 0 : context.memory.leastWait();
         arm();
-        extension.released();
     }
 
     /** The process has its result, which ends any holding. */
@@ -363,15 +346,6 @@ public final class RoundTimer {
         floor = least;
     }
 
-    /** Sets the extension for this instance. */
-    public void extend(TimerExtension added) {
-        extension = added;
-    }
-
-    public TimerExtension extension() {
-        return extension;
-    }
-
     /** The timeout that was set last. */
     public long timeout() {
         return timeout;
@@ -385,15 +359,5 @@ public final class RoundTimer {
     /** For how long the instance has tried to decide. */
     public AttemptClock attempt() {
         return attempt;
-    }
-
-    /** The policy's timeout for the current round, backed off up to the least time or its cap. Only for an extension, since it asks the policy. */
-    public long backedOffTo(long least) {
-        return timing.nanosAtLeast(rounds.current, rounds.kind, least);
-    }
-
-    /** The policy is told of no longer wait than this. */
-    public void learnAtMost(long nanos) {
-        timing.learnAtMost(nanos);
     }
 }

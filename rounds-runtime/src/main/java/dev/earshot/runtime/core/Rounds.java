@@ -455,12 +455,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
-    /** Another process has begun the instance. */
-    void takePart() {
-        endDormancy();
-        settle();
-    }
-
     private void endDormancy() {
         if (isDormant) {
             isDormant = false;
@@ -638,23 +632,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timer.hold(!isDormant);
     }
 
-    /** Whether the process is quiet after a round in which all send to all, and has not heard all of them yet. */
-    boolean missesLaggards() {
-        return afterwards.isQuiet()
-                && outbound.wasBroadcast(current - 1)
-                && others.isPartlyIn(current - 1, context.self.index(), effects.suspected());
-    }
-
-    /** A quiet process waits anew, for as long as its timer now says. */
-    void waitAnewIfQuiet() {
-        if (afterwards.isQuiet()) {
-            timer.arm();
-        }
-    }
-
     /** The current round gets a whole timeout from now on. What it has sent may be lost, and is sent again. */
-    void release(long leastTimeout) {
-        timer.release(leastTimeout);
+    void release() {
+        timer.release();
         if (!isDormant && timer.wasInterrupted()) {
             context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(current));
@@ -755,7 +735,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             if (isInVain) {
                 context.hastened++;
                 if (!effects.buried().isEmpty()) {
-                    help.report(timer.recoveryRule());
+                    help.report(RuntimeRule.FLOW_CONTROL);
                 }
             }
             if (cause == null) {
@@ -909,7 +889,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** A round that swift closed contains its wait, which grows with the timeout. */
     private boolean learnsFromCatchingUp() {
-        return !context.isSwift || !context.regime.has(RuntimeRule.UNLEARNED_WAITS);
+        return !context.isSwift;
     }
 
     private void readOutput(int round) {
@@ -939,7 +919,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
      * After a broadcast they have had the same chance to decide.
      */
     private boolean mayOweAnnouncement(int round) {
-        return kind != order.opening() && !outbound.wasBroadcast(round) && context.regime.has(RuntimeRule.FINISH_PHASE);
+        return kind != order.opening() && !outbound.wasBroadcast(round);
     }
 
     void fail(Throwable cause) {

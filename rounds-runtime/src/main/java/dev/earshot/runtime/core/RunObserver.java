@@ -13,7 +13,9 @@ import dev.earshot.specs.api.Internal;
  * overridden are ignored.
  *
  * @param <P> the processes; looked at during a call and not kept
+ * @hidden
  */
+@Internal
 public interface RunObserver<P extends RoundProcess<?, ?>> {
     /** The process is in its initial state. */
     default void started(Pid p, P process) {}

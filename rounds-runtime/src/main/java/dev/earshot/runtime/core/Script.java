@@ -3,12 +3,16 @@ package dev.earshot.runtime.core;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Prescribes for one process what the network and randomness would otherwise decide. Its rounds close when they are
  * complete, and for no other reason; it goes on after its result until the script ends. The machine's driver withholds
  * the messages that the process must not hear.
+ *
+ * @hidden
  */
+@Internal
 public interface Script {
     /** The coordinators that the processes agree on. */
     Coordinators coordinators();

@@ -26,7 +26,7 @@ final class SidelinedMembers {
     /** Whether the rule is on, and the kind of rounds and the policy allow it. Liars could complain of the honest. */
     static boolean isOnIn(ProcessContext<?> context) {
         return context.regime.has(RuntimeRule.SIDELINE)
-                && context.recovery() == RuntimeRule.FLOW_CONTROL
+                && context.hasFlowControl()
                 && context.suspicion.horizon > 0
                 && !context.protocol.isAltered();
     }

@@ -7,7 +7,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

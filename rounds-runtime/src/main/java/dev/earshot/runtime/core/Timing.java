@@ -44,7 +44,6 @@ public final class Timing {
     private final boolean hears;
 
     private int expired;
-    private long longestSample = Long.MAX_VALUE;
     /** Whether the policy has been asked something and has not answered. */
     private boolean asking;
 
@@ -62,11 +61,6 @@ public final class Timing {
     void clear() {
         expired = 0;
         asking = false;
-    }
-
-    /** The policy is told of no longer wait than this. */
-    void learnAtMost(long nanos) {
-        longestSample = nanos;
     }
 
     /** Whether a timer has run out since {@link #clear}. */
@@ -96,12 +90,10 @@ public final class Timing {
         return asked(round, kind, expired);
     }
 
-    /** The same, backed off further until it reaches the least time or its cap. */
-    long nanosAtLeast(int round, int kind, long least) {
-        return backedOff(round, kind, nanos(round, kind), least);
-    }
-
-    /** Backs a timeout off likewise. That asks the policy about timers that have not run out. */
+    /**
+     * Backs a timeout off until it reaches the least time or its cap. That asks the policy about timers that have not
+     * run out.
+     */
     long backedOff(int round, int kind, long timeout, long least) {
         long nanos = timeout;
         for (int more = 1; nanos < least && more <= MOST_STEPS; more++) {
@@ -161,7 +153,7 @@ public final class Timing {
         long waited = opened == null ? 0 : now - opened[round & REMEMBERED - 1];
         if (waited > 0) {
             asking = true;
-            timeouts.observed(kind, Math.min(waited, longestSample));
+            timeouts.observed(kind, waited);
             asking = false;
         }
     }
@@ -172,7 +164,7 @@ public final class Timing {
             return;
         }
         asking = true;
-        timeouts.heard(kind, from, Math.max(0, Math.min(now - opened[round & REMEMBERED - 1], longestSample)));
+        timeouts.heard(kind, from, Math.max(0, now - opened[round & REMEMBERED - 1]));
         asking = false;
     }
 

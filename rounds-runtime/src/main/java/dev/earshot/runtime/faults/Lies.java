@@ -3,7 +3,6 @@ package dev.earshot.runtime.faults;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.api.RecordAttachment;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
@@ -15,16 +14,17 @@ import java.util.stream.IntStream;
  * never altered.
  *
  * @param probability the probability that a liar's message is replaced by a random one, which may equal it
- * @param messages the possible replacements, by the place of the round in its phase
+ * @param messages the possible replacements, for each opening round and then for each round of a phase
+ * @param openingRounds how many rounds come once, before the first phase
  */
-public record Lies(PidSet liars, double probability, List<Domains.OfMessages> messages) {
+public record Lies(PidSet liars, double probability, List<Domains.OfMessages> messages, int openingRounds) {
     /** Nobody lies. */
-    public static final Lies NONE = new Lies(PidSet.empty(), 0, List.of());
+    public static final Lies NONE = new Lies(PidSet.empty(), 0, List.of(), 0);
 
     /** Checks the probability. */
     public Lies {
         Probability.check("lying", probability);
-        messages = RecordAttachment.copyOf(messages);
+        messages = List.copyOf(messages);
     }
 
     /**
@@ -41,10 +41,10 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
         return new Lies(
                 liars,
                 probability,
-                protocol.roundOrder()
-                        .attachTo(IntStream.range(0, protocol.rounds().size())
-                                .mapToObj(kind -> Domains.ofMessages(protocol, kind, n, inputs))
-                                .toList()));
+                IntStream.range(0, protocol.rounds().size())
+                        .mapToObj(kind -> Domains.ofMessages(protocol, kind, n, inputs))
+                        .toList(),
+                protocol.roundOrder().opening());
     }
 
     private static List<Object> inputs(Protocol<?> protocol, int n) {
@@ -71,6 +71,7 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
         if (!isLie(from, random)) {
             return sent;
         }
-        return messages.get(RoundOrder.attachedTo(messages).place(round)).drawn(sent, random);
+        RoundOrder order = new RoundOrder(openingRounds, messages.size() - openingRounds);
+        return messages.get(order.place(round)).drawn(sent, random);
     }
 }

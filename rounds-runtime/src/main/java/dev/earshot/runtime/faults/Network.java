@@ -25,7 +25,7 @@ public record Network(
         List<LinkLoss> linkLosses) {
     /** Nothing happens to messages. */
     public static final Network FAULTLESS =
-            new Network(Links.NONE, Loss.NONE, 0, Capacity.UNLIMITED, false, Adversary.NONE);
+            new Network(Links.NONE, Loss.NONE, 0, Capacity.UNLIMITED, false, Adversary.NONE, List.of());
 
     /** Checks that all is there. */
     public Network {
@@ -35,11 +35,6 @@ public record Network(
         Objects.requireNonNull(adversary, "adversary");
         Probability.check("duplication", duplication);
         linkLosses = List.copyOf(linkLosses);
-    }
-
-    /** A network whose links all have the same loss. */
-    public Network(Links links, Loss loss, double duplication, Capacity capacity, boolean fifo, Adversary adversary) {
-        this(links, loss, duplication, capacity, fifo, adversary, List.of());
     }
 
     /** How messages from one process to another are lost. */

@@ -9,7 +9,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
-/** The incidents of a run, either fixed or drawn at random. */
+/**
+ * The incidents of a run, either fixed or drawn at random.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface Plan {
     /** Nothing is done. */

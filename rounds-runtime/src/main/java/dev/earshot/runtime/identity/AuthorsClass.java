@@ -1,7 +1,7 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.loading.ClassBody;
-import dev.earshot.specs.loading.MethodBody;
+import dev.earshot.specs.engine.loading.ClassBody;
+import dev.earshot.specs.engine.loading.MethodBody;
 import java.io.IOException;
 import java.security.CodeSource;
 import java.util.Collections;

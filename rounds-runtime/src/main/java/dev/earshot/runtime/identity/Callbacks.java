@@ -1,6 +1,6 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.loading.MethodBody;
+import dev.earshot.specs.engine.loading.MethodBody;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.identity;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.sequence.Sequence;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

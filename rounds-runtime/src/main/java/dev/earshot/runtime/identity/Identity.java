@@ -177,7 +177,7 @@ public final class Identity {
         return entries;
     }
 
-    /** The text that members and clients of wire 1 expect, character for character. */
+    /** The text that hellos and greetings carry, and that journals of format 1 have stored. */
     public String text() {
         return get(IdentityKeys.TEXT);
     }

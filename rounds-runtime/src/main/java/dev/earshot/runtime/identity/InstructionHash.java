@@ -2,10 +2,10 @@ package dev.earshot.runtime.identity;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
 import java.util.HashSet;

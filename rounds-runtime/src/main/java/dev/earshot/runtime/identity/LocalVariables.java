@@ -1,7 +1,7 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.loading.MethodBody;
-import dev.earshot.specs.loading.Operation;
+import dev.earshot.specs.engine.loading.MethodBody;
+import dev.earshot.specs.engine.loading.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

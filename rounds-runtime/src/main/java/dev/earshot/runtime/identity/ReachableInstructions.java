@@ -2,11 +2,11 @@ package dev.earshot.runtime.identity;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.MethodBody;
-import dev.earshot.specs.loading.Operand;
-import dev.earshot.specs.loading.Operand.Access;
-import dev.earshot.specs.loading.Operand.CallSite;
-import dev.earshot.specs.loading.Operation;
+import dev.earshot.specs.engine.loading.MethodBody;
+import dev.earshot.specs.engine.loading.Operand;
+import dev.earshot.specs.engine.loading.Operand.Access;
+import dev.earshot.specs.engine.loading.Operand.CallSite;
+import dev.earshot.specs.engine.loading.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package dev.earshot.runtime.identity;
 
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.TypePath;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.loading.MethodBody;
-import dev.earshot.specs.loading.Operand;
-import dev.earshot.specs.loading.Operand.Access;
-import dev.earshot.specs.loading.Operand.Use;
-import dev.earshot.specs.loading.Operation;
+import dev.earshot.specs.engine.loading.MethodBody;
+import dev.earshot.specs.engine.loading.Operand;
+import dev.earshot.specs.engine.loading.Operand.Access;
+import dev.earshot.specs.engine.loading.Operand.Use;
+import dev.earshot.specs.engine.loading.Operation;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

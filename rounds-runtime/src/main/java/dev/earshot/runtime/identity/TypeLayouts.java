@@ -1,8 +1,8 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.types.TypePath;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;

@@ -46,7 +46,6 @@ public final class DecisionCatchUp {
     private final InstanceHistory history;
     private final OpenInstances<?> undecided;
     private final PeerPort host;
-    private final int sinceWire;
     private final List<Received> received = new ArrayList<>();
     private final Map<Integer, CatchUpMessage.Answer> answers = new TreeMap<>();
 
@@ -91,7 +90,6 @@ public final class DecisionCatchUp {
         this.history = history;
         this.undecided = undecided;
         this.host = host;
-        this.sinceWire = history.group == 0 ? CatchUpMessage.SINCE : CatchUpMessage.IN_GROUPS_SINCE;
     }
 
     /** Until this is called, the member asks only while it is learning. */
@@ -167,9 +165,7 @@ public final class DecisionCatchUp {
         learned = 0;
         runsAsked = history.coarsen();
         history.stalled = undecided(it -> isStalled(it, now));
-        history.learning = history.learning
-                && unlearned().runs() > 0
-                && !peers.stream().allMatch(it -> host.isBefore(sinceWire, it.index()));
+        history.learning = history.learning && unlearned().runs() > 0 && !peers.isEmpty();
         if (!tells && now >= nextSample) {
             nextSample = now + STALLED;
             endedLongAgo = endedLately;
@@ -180,7 +176,7 @@ public final class DecisionCatchUp {
         answering.values().removeIf(since -> now - since >= SECOND);
         for (Pid peer : peers) {
             if ((asks || history.learning)
-                    && host.wire(peer.index()) >= sinceWire
+                    && host.isLinked(peer.index())
                     && answering.putIfAbsent(peer.index(), now) == null) {
                 send(peer.index(), new CatchUpMessage.Question(history.missing()));
             }
@@ -273,7 +269,7 @@ public final class DecisionCatchUp {
     }
 
     private boolean owesAnswer(Pid peer) {
-        return !answers.containsKey(peer.index()) && !host.isBefore(sinceWire, peer.index());
+        return !answers.containsKey(peer.index());
     }
 
     /** The instances from which some members are barred who, with the silent ones, are enough to decide. */

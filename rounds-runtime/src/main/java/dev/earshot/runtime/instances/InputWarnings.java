@@ -1,8 +1,8 @@
 package dev.earshot.runtime.instances;
 
 import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.TypeResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

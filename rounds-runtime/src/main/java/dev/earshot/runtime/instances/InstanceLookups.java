@@ -96,11 +96,10 @@ public final class InstanceLookups {
         sendOrEnd(lookup, now);
     }
 
-    /** The peers that have not answered, without those whose release knows no lookups. */
+    /** The peers that have not answered. */
     List<Pid> owingAnswers(Findings found) {
         return peers.stream()
                 .filter(it -> !found.byPeer().containsKey(it.index()))
-                .filter(it -> !port.isBefore(LookupMessage.SINCE, it.index()))
                 .toList();
     }
 
@@ -117,7 +116,7 @@ public final class InstanceLookups {
             return;
         }
         for (Pid peer : awaited) {
-            if (port.wire(peer.index()) > 0) {
+            if (port.isLinked(peer.index())) {
                 port.send(peer.index(), lookup.question());
             }
         }

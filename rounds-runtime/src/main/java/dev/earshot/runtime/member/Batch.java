@@ -1,11 +1,17 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.progress.PaceReport;
+import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 
-/** Messages of one process to another, of any instances and rounds, sent together. */
+/**
+ * Messages of one process to another, of any instances and rounds, sent together.
+ *
+ * @hidden
+ */
+@Internal
 public final class Batch {
     /**
      * The kinds of entries. ROUND and PRESENT each have one value for each

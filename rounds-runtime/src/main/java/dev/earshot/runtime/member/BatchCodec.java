@@ -12,8 +12,6 @@ import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Writes and reads the batches of one algorithm as bytes. It is not thread-safe.
@@ -110,14 +108,9 @@ public final class BatchCodec {
         return batch;
     }
 
-    /** Whether the batch carries a report for the window of its receiver. */
+    /** Whether the batch carries a report for the flow control of its receiver. */
     public static boolean hasReport(Batch batch) {
         return batch.report != null;
-    }
-
-    /** The batch is for a member that cannot read reports. */
-    public static void dropReport(Batch batch) {
-        batch.report = null;
     }
 
     /** Writes the report, which the batch must have. */
@@ -125,40 +118,25 @@ public final class BatchCodec {
         PaceReport report = batch.report;
         out.writeNumber(report.timestamps().sent());
         out.writeNumber(report.timestamps().echo());
-        out.writeByte(report.isBounded() ? 1 : 0);
-        out.writeNumber(report.begun().size());
-        long last = 0;
-        for (long number : report.begun()) {
-            out.writeNumber(number - last);
-            last = number;
-        }
+        // no bound, and no list of begun instances
+        out.writeByte(0);
+        out.writeNumber(0);
     }
 
     /** Gives the batch the report that was written. */
     public static void readReport(Batch batch, ByteReader in) {
         Timestamps timestamps = new Timestamps(in.readNumber(), in.readNumber());
-        boolean isBounded = in.readChoice(1) == 1;
-        long count = in.readNumber(0, PaceReport.MOST_BEGUN);
-        List<Long> begun = new ArrayList<>();
-        long number = 0;
-        while (begun.size() < count) {
-            number += in.readNumber();
-            begun.add(number);
+        // a member of 0.9.0 with the rule window says that it is bounded, and lists the instances that it has begun
+        in.readChoice(1);
+        for (int begun = in.readLength(); begun > 0; begun--) {
+            in.readNumber();
         }
-        batch.report = new PaceReport(timestamps, isBounded, begun);
+        batch.report = new PaceReport(timestamps, null);
     }
 
     /** Whether the report of the batch speaks of late members. */
     public static boolean hasLateness(Batch batch) {
         return batch.report != null && batch.report.lateness() != null;
-    }
-
-    /** The batch is for a member that does not know the rule {@code sideline}. It may be empty afterwards. */
-    public static void dropLateness(Batch batch) {
-        batch.keep(i -> batch.kinds[i] != Batch.REPORT);
-        if (hasLateness(batch)) {
-            batch.report = batch.report.with(null);
-        }
     }
 
     /** Writes what the report says of late members, which it must have. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Receives the outcome of one instance at a process: exactly one of output, learned, failed and absent. The process
@@ -26,6 +27,11 @@ public interface Instance<P extends RoundProcess<?, ?>> {
     /** The process takes no part, or none any more: it is down, or was taken away. */
     void absent(int process);
 
-    /** The observer of the instance, or null. */
+    /**
+     * The observer of the instance, or null.
+     *
+     * @hidden
+     */
+    @Internal
     RunObserver<? super P> observer();
 }

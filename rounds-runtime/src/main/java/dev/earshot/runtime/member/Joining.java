@@ -1,12 +1,15 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Decides whether a process joins an instance when it first hears of it.
  *
  * @param <P> the process
+ * @hidden
  */
+@Internal
 @FunctionalInterface
 public interface Joining<P extends RoundProcess<?, ?>> {
     /**

@@ -1,13 +1,16 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Keeps the state of a process across crashes. It gets every change of state, and keeps them all before a message or
  * result leaves. So nobody learns anything that a crash could undo.
  *
  * @param <P> the process; looked at during a call and not kept
+ * @hidden
  */
+@Internal
 public interface Journal<P extends RoundProcess<?, ?>> {
     /**
      * The process is in this state of an instance.

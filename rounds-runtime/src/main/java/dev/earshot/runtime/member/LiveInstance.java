@@ -19,6 +19,9 @@ final class LiveInstance<P extends RoundProcess<?, ?>> extends PacedInstance<P> 
     /** The processes that have left the instance for good. */
     PidSet gone = PidSet.empty();
 
+    /** When its timer runs out. */
+    long deadline;
+
     int timerRound;
 
     /** Its key in the heap, at most {@link #deadline}. The place is -1 while it is not in the heap. */

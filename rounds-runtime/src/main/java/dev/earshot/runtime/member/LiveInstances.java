@@ -57,7 +57,6 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
         this.recovery = MemberPace.recovery(context, turn, live, this);
-        turn.reportResultsTo(recovery);
         this.archive = archive;
         this.stragglers = new Stragglers(context);
         this.retained = retains ? new HashMap<>() : null;
@@ -99,14 +98,6 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         return true;
     }
 
-    /** Another member has begun the instance. */
-    void begunElsewhere(long number) {
-        LiveInstance<P> it = get(number);
-        if (it != null) {
-            recovery.begunElsewhere(it);
-        }
-    }
-
     void adopt(long number, Object result) {
         used.add(number);
         archive.putFetched(number, result);
@@ -115,7 +106,6 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     void recover(Recovered kept, LongFunction<Instance<P>> instances) {
         used = kept.used();
-        recovery.restarted();
         kept.results().forEach(archive::put);
         kept.live().forEach((number, persisted) -> {
             LiveInstance<P> it = machines.forInstance(number, instances.apply(number));
@@ -161,10 +151,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     }
 
     void timedOut(LiveInstance<P> it) {
-        if (recovery.timerRanOut(it)) {
-            turn.of(it).timedOut(it.timerRound, turn.clock());
-            reclaimIfEnded(it);
-        }
+        recovery.timerRanOut(it);
+        turn.of(it).timedOut(it.timerRound, turn.clock());
+        reclaimIfEnded(it);
     }
 
     void abandon(long number) {

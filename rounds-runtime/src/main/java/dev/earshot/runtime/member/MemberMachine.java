@@ -32,7 +32,9 @@ import java.util.function.LongUnaryOperator;
  * unless the instance is {@link #over} by then.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
     private final LiveInstances<P> live;
@@ -238,30 +240,6 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
                 number -> joining.heardOf(this, number, turn.now()));
     }
 
-    /**
-     * A process without instances.
-     *
-     * @param faults what happens to its messages
-     * @param transport what carries its messages
-     * @deprecated use {@link #builder}
-     */
-    @Deprecated(since = "0.2.0")
-    public MemberMachine(
-            ProcessContext<P> context, Faults.Sender faults, Transport transport, MemberSettings<P> settings) {
-        this(ports(builder(context, transport).faults(faults), settings));
-    }
-
-    @SuppressWarnings("deprecation")
-    private static <P extends RoundProcess<?, ?>> Builder<P> ports(Builder<P> ports, MemberSettings<P> settings) {
-        ports.limits(settings.mostLive(), settings.archived())
-                .seed(settings.seed())
-                .journal(settings.journal())
-                .joining(settings.joining());
-        return settings.alone()
-                ? ports.noticesEvery(settings.noticeNanos())
-                : ports.noticesAfter(settings.noticeNanos()).overseen();
-    }
-
     /** Starts an instance with the input of this process. The number must not be {@linkplain #hasUsed used}. */
     public void start(long number, Object input, Instance<P> instance, long now) {
         turn.at(now);
@@ -316,7 +294,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         if (from >= 0 && from < context.n() && from != self()) {
             live.recovery.received(from, report);
             suspectIfBuried(Pid.of(from));
-            report.begun().forEach(live::begunElsewhere);
+
             if (turn.sidelining != null) {
                 turn.sidelining.received(from, report, turn.clock());
             }

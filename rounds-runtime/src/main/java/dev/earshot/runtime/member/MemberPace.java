@@ -3,12 +3,10 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.progress.ProgressRules;
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.recovery.FlowControl;
 import dev.earshot.runtime.recovery.PacedInstance;
 import dev.earshot.runtime.recovery.PacedMember;
 import dev.earshot.runtime.recovery.Recovery;
-import dev.earshot.runtime.recovery.window.WindowRecovery;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -21,17 +19,10 @@ record MemberPace<P extends RoundProcess<?, ?>>(Turn<P> turn, LiveInstance.Table
     static <P extends RoundProcess<?, ?>> Recovery<P> recovery(
             ProcessContext<P> context, Turn<P> turn, LiveInstance.Table<P> live, LiveInstances<P> owner) {
         PacedMember<P> member = new MemberPace<>(turn, live, owner);
-        if (context.recovery() == RuntimeRule.FLOW_CONTROL) {
+        if (context.hasFlowControl()) {
             return new FlowControl<>(context.n(), ProgressRules.liars(context.protocol(), context.n()), member);
         }
-        return context.recovery() == RuntimeRule.WINDOW
-                ? new WindowRecovery<>(context.n(), member)
-                : new Recovery<>() {};
-    }
-
-    @Override
-    public long now() {
-        return turn.now();
+        return new Recovery<>() {};
     }
 
     @Override
@@ -57,11 +48,6 @@ record MemberPace<P extends RoundProcess<?, ?>>(Turn<P> turn, LiveInstance.Table
     @Override
     public void afterEvent(PacedInstance<P> it) {
         owner.reclaimIfEnded((LiveInstance<P>) it);
-    }
-
-    @Override
-    public void setTimerAnew(PacedInstance<P> it, long nanos) {
-        turn.setTimerAnew((LiveInstance<P>) it, nanos);
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.model.ModelContext;
-import dev.earshot.runtime.recovery.Recovery;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -35,7 +34,6 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long now;
     private long clock;
     private long lastResultAt = Long.MIN_VALUE;
-    private Recovery<P> recovery;
     private boolean unsynced;
     /** The processes that have long not been heard. */
     private PidSet silent = PidSet.empty();
@@ -109,13 +107,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         return lastResultAt;
     }
 
-    /** Call this before the first event. */
-    void reportResultsTo(Recovery<P> pace) {
-        recovery = pace;
-    }
-
     private void noteResult() {
-        recovery.decided(current);
         lastResultAt = clock;
     }
 
@@ -125,12 +117,6 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     RoundMachine<P> of(LiveInstance<P> it) {
         current = it;
         return it.machine;
-    }
-
-    /** The timer of the instance has run out, and runs again without its machine noticing. */
-    void setTimerAnew(LiveInstance<P> it, long nanos) {
-        it.machine.timer().reportOverride();
-        deadlines.set(it, now + environment.duration(nanos));
     }
 
     /** Whether the journal has got changes since its last sync. */

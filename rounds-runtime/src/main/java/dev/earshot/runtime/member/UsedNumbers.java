@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.specs.api.Internal;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -9,7 +10,10 @@ import java.util.function.BiConsumer;
 /**
  * The instance numbers that must not start again: all up to the highest, except for some gaps. The lowest gap closes
  * when there are too many, which bounds memory. So the set may gain numbers that nobody added. It never shrinks.
+ *
+ * @hidden
  */
+@Internal
 public final class UsedNumbers {
     static final int MOST_GAPS = 1 << 12;
 

@@ -3,6 +3,7 @@ package dev.earshot.runtime.monitor;
 import dev.earshot.runtime.core.End;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -20,7 +21,10 @@ import java.util.Optional;
  * in the Heard-Of model", 2009; M. Chaouch-Saad, B. Charron-Bost, S. Merz, "A reduction theorem for the verification of
  * round-based distributed algorithms", RP 2009): with communication-closed rounds no process can tell its run from the
  * lock-step one.
+ *
+ * @hidden
  */
+@Internal
 public final class Conformance {
     private Conformance() {}
 
@@ -101,27 +105,5 @@ public final class Conformance {
             }
         }
         return Optional.empty();
-    }
-
-    /**
-     * The first difference between the run and its replay.
-     *
-     * @deprecated use {@link #difference(Protocol, RunRecord)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static <P extends RoundProcess<?, ?>> Optional<String> difference(
-            Protocol<P> protocol, dev.earshot.runtime.core.RunRecord record) {
-        return difference(protocol, (RunRecord) record);
-    }
-
-    /**
-     * Demands that there is no difference.
-     *
-     * @deprecated use {@link #check(Protocol, RunRecord, String)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static <P extends RoundProcess<?, ?>> void check(
-            Protocol<P> protocol, dev.earshot.runtime.core.RunRecord record, String run) {
-        check(protocol, (RunRecord) record, run);
     }
 }

@@ -16,7 +16,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.specs.engine.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -53,7 +53,9 @@ import java.util.function.Supplier;
  * claim throws, the watch ends there, and later queries throw that exception.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver<P> {
     private final Protocol<P> protocol;
     private final List<Object> inputs;

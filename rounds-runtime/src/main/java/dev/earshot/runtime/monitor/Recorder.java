@@ -27,7 +27,9 @@ import java.util.Set;
  * Records one instance at all its processes, states included. Thread-safe.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver<P> {
     private final Protocol<P> protocol;
     private final List<Object> inputs;

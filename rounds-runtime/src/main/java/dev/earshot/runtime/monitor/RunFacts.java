@@ -68,17 +68,6 @@ public record RunFacts(
         return CutWatch.of(protocol, record).facts();
     }
 
-    /**
-     * The facts of this run.
-     *
-     * @deprecated use {@link #of(Protocol, RunRecord)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static <P extends RoundProcess<?, ?>> RunFacts of(
-            Protocol<P> protocol, dev.earshot.runtime.core.RunRecord record) {
-        return of(protocol, (RunRecord) record);
-    }
-
     static List<String> safety(Protocol<?> protocol) {
         return protocol.spec().claims().stream()
                 .filter(claim -> claim.kind() != Claim.Kind.REACHABLE)

@@ -25,20 +25,18 @@ import java.util.TreeMap;
  * @param processes what p0, p1, … did
  * @param altered by round, the altered messages that were used
  */
-@SuppressWarnings("deprecation")
 public record RunRecord(
         String protocol,
         Map<String, Integer> parameters,
         List<Object> inputs,
         List<RecordedCoins.Toss> coins,
         List<OfProcess> processes,
-        Map<Integer, List<HeardOfSets.Altered>> altered)
-        implements dev.earshot.runtime.core.RunRecord {
+        Map<Integer, List<HeardOfSets.Altered>> altered) {
     /** A closed round. */
-    public record Closed(PidSet heardOf, Cause cause) implements dev.earshot.runtime.core.RunRecord.Closed {}
+    public record Closed(PidSet heardOf, Cause cause) {}
 
     /** A result and the round after which it was first seen. */
-    public record Result(int round, Object value) implements dev.earshot.runtime.core.RunRecord.Result {}
+    public record Result(int round, Object value) {}
 
     /**
      * What one process did.
@@ -52,8 +50,7 @@ public record RunRecord(
             List<List<Object>> states,
             Optional<Result> output,
             Optional<PidSet> failedOn,
-            Optional<End> end)
-            implements dev.earshot.runtime.core.RunRecord.OfProcess {
+            Optional<End> end) {
         /** Copies the lists. */
         public OfProcess {
             rounds = List.copyOf(rounds);
@@ -90,13 +87,11 @@ public record RunRecord(
     }
 
     /** The number of processes. */
-    @Override
     public int n() {
         return processes.size();
     }
 
     /** The number of rounds of the process that did most, one in which its code threw included. */
-    @Override
     public int rounds() {
         return processes.stream()
                 .mapToInt(p -> p.rounds().size() + (p.failedOn().isPresent() ? 1 : 0))
@@ -105,7 +100,6 @@ public record RunRecord(
     }
 
     /** How many rounds, of all processes together, were closed for this reason. */
-    @Override
     public long closings(Cause cause) {
         return processes.stream()
                 .flatMap(p -> p.rounds().stream())
@@ -121,7 +115,6 @@ public record RunRecord(
      * round. Nobody hears it, just as in the run.
      * Where the code of a round threw, it throws in lock-step.
      */
-    @Override
     public Schedule toSchedule() {
         List<HeardOfSets> sets = new ArrayList<>();
         for (int r = 0; r < rounds(); r++) {

@@ -78,6 +78,6 @@ final class ToldResultsWatch {
                 schedule.rounds().size(),
                 List.of(p),
                 p + " took the result " + StateFields.show(value) + ", which no process has output");
-        return new Trace(trace.schedule(), trace.fields(), trace.states(), Optional.of(violation));
+        return trace.withViolation(Optional.of(violation));
     }
 }

@@ -13,10 +13,8 @@ import java.util.concurrent.TimeUnit;
 final class Contacts {
     private static final long SILENT_MILLIS = 5_000;
 
-    /** A process is suspected after this many nanoseconds of silence; on wire 1 it may speak only once a second. */
+    /** A process is suspected after this many nanoseconds of silence. */
     private static final long SUSPECT = RuleSet.SILENCE.toNanos();
-
-    private static final long SUSPECT_ON_WIRE_1 = 2_500_000_000L;
 
     /** A carrier queues what a frozen peer does not take, so a peer gets this many bytes between two signs of life. */
     static final int MOST_UNANSWERED = 16 << 20;
@@ -26,7 +24,7 @@ final class Contacts {
     private final Notices notices;
     private final long[] lastHeard;
     private final long[] unanswered;
-    /** Whom each process has last reported as silent; null on wire 1, which has no such report. */
+    /** Whom each process has last reported as silent; null until its first hello. */
     private final PidSet[] reported;
 
     private PidSet silent = PidSet.empty();
@@ -87,8 +85,7 @@ final class Contacts {
     /** The processes that rounds need not wait for. */
     PidSet suspected(long now) {
         for (int q = 0; q < lastHeard.length; q++) {
-            long patience = links.version(q) == 1 ? SUSPECT_ON_WIRE_1 : SUSPECT;
-            if (q != self && now - lastHeard[q] > patience && !silent.contains(q)) {
+            if (q != self && now - lastHeard[q] > SUSPECT && !silent.contains(q)) {
                 silent = silent.with(Pid.of(q));
                 judge();
             }

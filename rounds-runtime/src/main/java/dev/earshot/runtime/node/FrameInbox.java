@@ -43,7 +43,8 @@ final class FrameInbox {
         if (first instanceof Frame.Hello hello) {
             hello(frame, hello, now);
         } else if (links.proves(frame.from(), frame.token())
-                && links.listensTo(frame.from(), first instanceof SenderJournalPosition stamp ? stamp : null)
+                && first instanceof SenderJournalPosition stamp
+                && links.listensTo(frame.from(), stamp)
                 && links.isLinked(frame.from())) {
             groups.suspect(contacts.heard(frame.from(), now));
             if (links.doubt() != Doubt.COPIED) {
@@ -86,8 +87,7 @@ final class FrameInbox {
             if (isNewStart) {
                 groups.restarted(frame.from());
             }
-            contacts.reports(
-                    frame.from(), trailer == null || links.version(frame.from()) == 1 ? null : trailer.silent());
+            contacts.reports(frame.from(), trailer.silent());
             groups.suspect(contacts.heard(frame.from(), now));
         }
         admitGroups();

@@ -87,8 +87,8 @@ final class FrameOutbox {
         return contacts.unansweredBytes(peer) + bodies[peer].size();
     }
 
-    int version(int peer) {
-        return links.isLinked(peer) ? links.version(peer) : 0;
+    boolean isLinked(int peer) {
+        return links.isLinked(peer);
     }
 
     long lastSilence() {
@@ -96,11 +96,7 @@ final class FrameOutbox {
     }
 
     private void send(int to) {
-        if (links.version(to) == 1) {
-            Wire.writeHeader(self, links.token(to), scratch);
-        } else {
-            Wire.writeHeader(self, links.token(to), links.stamp(), scratch);
-        }
+        Wire.writeHeader(self, links.token(to), links.stamp(), scratch);
         byte[] header = scratch.take();
         byte[] body = bodies[to].take();
         byte[] frame = Arrays.copyOf(header, header.length + body.length);

@@ -23,7 +23,6 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
     final int groups;
     final Protocol<P> protocol;
     final Wire wire;
-    final int version;
 
     /** Null if the program states none. */
     final @Nullable ReadQuorum readQuorum;
@@ -50,28 +49,21 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.wire = new Wire(identity, n, groups, protocol, values, delays);
         this.values = values;
-        this.version = Wire.LATEST;
         this.readQuorum = null;
     }
 
-    private GroupDefinition(GroupDefinition<P> other, int version, @Nullable ReadQuorum readQuorum) {
+    private GroupDefinition(GroupDefinition<P> other, @Nullable ReadQuorum readQuorum) {
         this.n = other.n;
         this.groups = other.groups;
         this.protocol = other.protocol;
         this.wire = other.wire;
         this.values = other.values;
-        this.version = version;
         this.readQuorum = readQuorum;
-    }
-
-    /** A copy for members that speak no version of the wire above this one, as those of an earlier release. */
-    public GroupDefinition<P> speaking(int highest) {
-        return new GroupDefinition<>(this, highest, readQuorum);
     }
 
     /** A copy for members with this setting; with null, the claims of the algorithm decide. */
     public GroupDefinition<P> withReadQuorum(@Nullable ReadQuorum quorum) {
-        return new GroupDefinition<>(this, version, quorum);
+        return new GroupDefinition<>(this, quorum);
     }
 
     /** Made on demand, since a member without a journal may have states that cannot be stored. */

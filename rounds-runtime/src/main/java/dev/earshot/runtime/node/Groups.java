@@ -16,7 +16,6 @@ import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.UndecidedInstance;
 import dev.earshot.runtime.instances.UnjoinedInstances;
 import dev.earshot.runtime.member.Batch;
-import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
@@ -48,10 +47,6 @@ import java.util.function.ObjLongConsumer;
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
 final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort {
-    /** The first version of the wire that carries reports for the window. */
-    private static final int REPORTS_SINCE = 4;
-
-    private static final int LATENESS_SINCE = 5;
 
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -195,12 +190,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private void send(int to, int group, Batch batch) {
         invariants.messagesLeave(to);
-        if (BatchCodec.hasReport(batch) && outbox.version(to) < REPORTS_SINCE) {
-            BatchCodec.dropReport(batch);
-        }
-        if (context.sidelining() != null && outbox.version(to) < LATENESS_SINCE) {
-            BatchCodec.dropLateness(batch);
-        }
+
         if (batch.size() > 0) {
             outbox.add(to, new Frame.Messages(group, batch));
         }
@@ -390,8 +380,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     @Override
-    public int wire(int peer) {
-        return outbox.version(peer);
+    public boolean isLinked(int peer) {
+        return outbox.isLinked(peer);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -90,7 +91,12 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
         return this;
     }
 
-    /** Makes it part of an experiment. */
+    /**
+     * Makes it part of an experiment.
+     *
+     * @hidden
+     */
+    @Internal
     public MemberBuilder<I, O, P> probe(Probe<P> experiment) {
         probe = Objects.requireNonNull(experiment, "probe");
         return this;

@@ -135,9 +135,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.links = new PeerAdmission(
                 n,
                 self,
-                identity.text(),
-                blueprint.version == 1 ? null : identity,
-                blueprint.version,
+                identity,
                 note,
                 journal.map(JournalFile::bar)
                         .filter(bar -> bar.length > 0)

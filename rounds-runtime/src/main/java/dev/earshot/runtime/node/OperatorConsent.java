@@ -6,6 +6,7 @@ import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.util.Optional;
@@ -110,7 +111,6 @@ final class OperatorConsent {
     }
 
     private String command(String answer) {
-        String path = folder.orElseThrow() + "/" + answer;
-        return "touch " + (path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'");
+        return "touch " + ShellWords.forPosix(folder.orElseThrow() + "/" + answer);
     }
 }

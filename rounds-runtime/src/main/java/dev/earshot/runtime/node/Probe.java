@@ -4,12 +4,15 @@ import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 
 /**
  * Lets an experiment inject faults into a member and observe its rounds. All members of a group have one, or none has.
  *
  * @param <P> the process
+ * @hidden
  */
+@Internal
 public interface Probe<P extends RoundProcess<?, ?>> {
     /** The faults of its messages and its clock. */
     Faults faults();

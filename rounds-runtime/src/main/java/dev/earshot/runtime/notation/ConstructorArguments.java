@@ -2,7 +2,7 @@ package dev.earshot.runtime.notation;
 
 import dev.earshot.runtime.model.Context;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.loading.ParameterNames;
+import dev.earshot.specs.engine.loading.ParameterNames;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;

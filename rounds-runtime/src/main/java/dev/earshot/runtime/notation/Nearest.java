@@ -1,7 +1,7 @@
 package dev.earshot.runtime.notation;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.SpellingSuggestions;
+import dev.earshot.specs.engine.loading.SpellingSuggestions;
 import java.util.Collection;
 import java.util.List;
 

@@ -33,14 +33,6 @@ public final class Policies {
     private static final List<Closing> NAMED =
             List.of(Closing.ENOUGH, Closing.ALL, Closing.quorum(), Closing.COORDINATOR, Closing.TIMEOUT_ONLY);
 
-    /**
-     * The timeouts where none were given, up to release 0.5.0.
-     *
-     * @deprecated use {@link #defaultTimeout}, which recovers from overload
-     */
-    @Deprecated(since = "0.6.0")
-    public static final String USUAL_TIMEOUT = "backoff(100ms, factor 2, cap 2s)";
-
     private Policies() {}
 
     /**
@@ -53,8 +45,8 @@ public final class Policies {
     }
 
     /**
-     * The policy under other rules of the runtime: {@code default}, {@code plain} or those of a release, with single
-     * rules switched as in {@code default - flow-control - memory}. The rules belong to the policy's timeouts, so set those first.
+     * The policy under other rules of the runtime: {@code default}, {@code plain} or {@code 0.8}, with single
+     * rules switched as in {@code default - flow-control - memory}.
      *
      * @since 0.7.0
      */

@@ -5,7 +5,7 @@ import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;

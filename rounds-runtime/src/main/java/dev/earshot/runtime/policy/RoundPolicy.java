@@ -3,6 +3,7 @@ package dev.earshot.runtime.policy;
 import dev.earshot.runtime.model.Context;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -17,6 +18,8 @@ import java.util.function.Function;
  * @param repeat a waiting algorithm can repeat what it sent in this many of its last rounds
  * @param linger a process that is done leaves when its timer has run out this many times without anybody asking
  * @param synchronousAcknowledged whether to allow an algorithm whose safety depends on the network's timing
+ * @param synchroniser makes the synchroniser of each process; empty if {@code catchUp} closes rounds
+ * @param rules the rules of the runtime, as {@code Policies.withRules} sets them
  */
 public record RoundPolicy(
         TimeoutPolicy timeouts,
@@ -26,12 +29,16 @@ public record RoundPolicy(
         int leap,
         int repeat,
         int linger,
-        boolean synchronousAcknowledged) {
+        boolean synchronousAcknowledged,
+        Optional<Function<Context, Synchroniser>> synchroniser,
+        String rules) {
     /** Checks the numbers. */
     public RoundPolicy {
         Objects.requireNonNull(timeouts, "timeouts");
         Objects.requireNonNull(closing, "closing");
         Objects.requireNonNull(catchUp, "catchUp");
+        Objects.requireNonNull(synchroniser, "synchroniser");
+        Objects.requireNonNull(rules, "rules");
         atLeast("ahead", ahead, 0);
         atLeast("leap", leap, 1);
         atLeast("repeat", repeat, 1);
@@ -46,7 +53,8 @@ public record RoundPolicy(
 
     /** These timeouts; swift rounds, and moderate bounds. */
     public static RoundPolicy of(TimeoutPolicy timeouts) {
-        return new RoundPolicy(timeouts, Closing.ENOUGH, CatchUp.swift(), 8, 1 << 16, 64, 3, false);
+        return new RoundPolicy(
+                timeouts, Closing.ENOUGH, CatchUp.swift(), 8, 1 << 16, 64, 3, false, Optional.empty(), "default");
     }
 
     /** Rounds of one fixed length. */
@@ -56,49 +64,82 @@ public record RoundPolicy(
 
     /** The same with other timeouts. */
     public RoundPolicy withTimeouts(TimeoutPolicy other) {
-        TimeoutPolicy kept = timeouts instanceof SynchronisedTimeouts old && !(other instanceof SynchronisedTimeouts)
-                ? new SynchronisedTimeouts(other, old.synchroniser())
-                : other;
-        return new RoundPolicy(kept, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
+
+        return new RoundPolicy(
+                other, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged, synchroniser, rules);
     }
 
     /** The same with a synchroniser, made once for each process. It replaces catching up, and closing on suspicion. */
     public RoundPolicy withSynchroniser(Function<Context, Synchroniser> maker) {
-        return withTimeouts(new SynchronisedTimeouts(timeouts, Objects.requireNonNull(maker, "maker")));
+        return new RoundPolicy(
+                timeouts,
+                closing,
+                catchUp,
+                ahead,
+                leap,
+                repeat,
+                linger,
+                synchronousAcknowledged,
+                Optional.of(Objects.requireNonNull(maker, "maker")),
+                rules);
     }
 
     /** The same with another rule for closing early. */
     public RoundPolicy withClosing(Closing other) {
-        return new RoundPolicy(timeouts, other, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts, other, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged, synchroniser, rules);
     }
 
     /** The same with another rule for catching up. */
     public RoundPolicy withCatchUp(CatchUp other) {
-        return new RoundPolicy(timeouts, closing, other, ahead, leap, repeat, linger, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts, closing, other, ahead, leap, repeat, linger, synchronousAcknowledged, synchroniser, rules);
     }
 
     /** The same, keeping messages of this many rounds ahead, {@code rounds >= 0}. */
     public RoundPolicy withAhead(int rounds) {
-        return new RoundPolicy(timeouts, closing, catchUp, rounds, leap, repeat, linger, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts, closing, catchUp, rounds, leap, repeat, linger, synchronousAcknowledged, synchroniser, rules);
     }
 
     /** The same, executing at most this many rounds on one event, {@code rounds >= 1}. */
     public RoundPolicy withLeap(int rounds) {
-        return new RoundPolicy(timeouts, closing, catchUp, ahead, rounds, repeat, linger, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts,
+                closing,
+                catchUp,
+                ahead,
+                rounds,
+                repeat,
+                linger,
+                synchronousAcknowledged,
+                synchroniser,
+                rules);
     }
 
     /** The same, able to repeat the messages of this many rounds, {@code rounds >= 1}. */
     public RoundPolicy withRepeat(int rounds) {
-        return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, rounds, linger, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts, closing, catchUp, ahead, leap, rounds, linger, synchronousAcknowledged, synchroniser, rules);
     }
 
     /** The same, leaving after this many quiet timeouts, {@code timeouts >= 0}. */
     public RoundPolicy withLinger(int quietTimeouts) {
-        return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, repeat, quietTimeouts, synchronousAcknowledged);
+        return new RoundPolicy(
+                timeouts,
+                closing,
+                catchUp,
+                ahead,
+                leap,
+                repeat,
+                quietTimeouts,
+                synchronousAcknowledged,
+                synchroniser,
+                rules);
     }
 
     /** The same, for an algorithm that is safe only while no message is late: the caller accepts that risk. */
     public RoundPolicy acknowledgingSynchrony() {
-        return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, repeat, linger, true);
+        return new RoundPolicy(timeouts, closing, catchUp, ahead, leap, repeat, linger, true, synchroniser, rules);
     }
 }

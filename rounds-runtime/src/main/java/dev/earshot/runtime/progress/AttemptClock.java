@@ -25,14 +25,9 @@ public final class AttemptClock {
         return isHeld ? 0 : now - openedAt;
     }
 
-    /** The time so far does not count, since the instance had no chance in it. */
-    public void restart(long now) {
-        startedAt = isHeld ? heldSince : now;
-    }
-
-    /** The same, and the next timeout counts as the first. */
+    /** The time so far does not count, since the instance had no chance in it. The next timeout counts as the first. */
     public void renew(long now) {
-        restart(now);
+        startedAt = isHeld ? heldSince : now;
         firstTimeout = 0;
     }
 

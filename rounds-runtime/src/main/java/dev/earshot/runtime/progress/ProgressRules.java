@@ -2,7 +2,6 @@ package dev.earshot.runtime.progress;
 
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.policy.SynchronisedTimeouts;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
@@ -11,7 +10,6 @@ import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The progress rules that follow from an algorithm and a policy.
@@ -20,34 +18,38 @@ import org.jspecify.annotations.Nullable;
  * @param switches the rules that are switched on
  * @param isSynchronous whether a late message can make the algorithm's result wrong
  * @param liars how many of the others may lie about their rounds and results
+ * @param isScripted whether the process follows a script, which alone closes its rounds
  */
-public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSynchronous, int liars) {
+public record ProgressRules(
+        int n, Timing timing, RuleSet switches, boolean isSynchronous, int liars, boolean isScripted) {
     /** Which rounds are timed. */
     public enum Timing {
         /** None: the policy has chosen other rules. */
         NEVER,
-        /** Those in {@link TimedPhaseSchedule}, once an instance has taken too long. */
+        /** All, once an instance has taken too long. */
         AS_FALLBACK,
-        /** All, on the clocks of {@link SynchronousRounds}. */
+        /** All from the start, on the clocks of {@link SynchronousRounds}. */
         ALWAYS
     }
 
     /** The rules for a process that follows a script. */
     public static ProgressRules scripted(int n) {
-        return new ProgressRules(n, Timing.NEVER, RuleSet.RELEASE_0_5, false, 0);
+        return new ProgressRules(
+                n, Timing.NEVER, RuleSet.PLAIN.with(RuntimeRule.TELLING, RuntimeRule.QUIET), false, 0, true);
     }
 
     /** The rules for a group of n. */
     public static ProgressRules of(Protocol<?> protocol, int n, RoundPolicy policy) {
         RuleSet rules = RuleSet.of(policy);
         boolean synchronous = protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS;
-        boolean hasTimedRounds = rules.has(synchronous ? RuntimeRule.SYNCHRONOUS_ROUNDS : RuntimeRule.FALLBACK);
+        boolean hasTimedRounds = synchronous || rules.has(RuntimeRule.FALLBACK);
         return new ProgressRules(
                 n,
                 hasTimedRounds ? timing(policy, synchronous) : Timing.NEVER,
                 rules,
                 synchronous,
-                rules.has(RuntimeRule.LIAR_QUORUMS) ? liars(protocol, n) : 0);
+                liars(protocol, n),
+                false);
     }
 
     /** Whether the rule is switched on. */
@@ -56,8 +58,7 @@ public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSy
     }
 
     private static Timing timing(RoundPolicy policy, boolean synchronous) {
-        if (policy.timeouts() instanceof SynchronisedTimeouts
-                || !policy.catchUp().equals(CatchUp.swift())) {
+        if (policy.synchroniser().isPresent() || !policy.catchUp().equals(CatchUp.swift())) {
             return Timing.NEVER;
         }
         return switch (policy.closing().rule()) {
@@ -90,23 +91,18 @@ public record ProgressRules(int n, Timing timing, RuleSet switches, boolean isSy
                 && (predicate.toleratesLoss() || predicate.form().dependsOn() == DependsOn.ALIVE);
     }
 
-    /** The rule by which a member may hold back the timeouts of an instance, whose rounds then follow those of the others. */
-    public @Nullable RuntimeRule recovery(RoundPolicy policy) {
-        if (isSynchronous || timing(policy, false) != Timing.AS_FALLBACK) {
-            return null;
-        }
-        return has(RuntimeRule.WINDOW)
-                ? RuntimeRule.WINDOW
-                : has(RuntimeRule.FLOW_CONTROL) ? RuntimeRule.FLOW_CONTROL : null;
+    /** Whether every round says to whom it sends nothing, so that silence is not taken for a crash. */
+    public boolean announcesAlways() {
+        return isSynchronous;
+    }
+
+    /** Whether a member may hold back the timeouts of an instance, whose rounds then follow those of the others. */
+    public boolean hasFlowControl(RoundPolicy policy) {
+        return has(RuntimeRule.FLOW_CONTROL) && !isSynchronous && timing(policy, false) == Timing.AS_FALLBACK;
     }
 
     /** So many processes include more honest ones than there are liars, if the honest ones are that many. */
     public int quorum() {
         return Math.min(2 * liars + 1, n - liars);
-    }
-
-    /** Whether every round says to whom it sends nothing, so that silence is not taken for a crash. */
-    public boolean announcesAlways() {
-        return isSynchronous && has(RuntimeRule.SYNCHRONOUS_ROUNDS);
     }
 }

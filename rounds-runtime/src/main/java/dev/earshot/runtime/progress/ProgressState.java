@@ -136,7 +136,7 @@ public final class ProgressState {
                 && kept >= MessageRetention.LEAST_ROUNDS
                 && round + 1 >= kept
                 && firstTimeout < TimeoutPolicy.LONGEST.toNanos()
-                && regime.has(RuntimeRule.RETENTION)) {
+                && !regime.isScripted()) {
             retention = new MessageRetention(regime.n(), self, kept, others);
             archive = new SentMessageArchive(regime.n(), order, retention);
         }
@@ -154,7 +154,7 @@ public final class ProgressState {
 
     /** A waiting algorithm can spend a whole outage in its first round, and sends to all in any case. */
     private boolean isLateEnough(int round) {
-        return order.phase(round) >= FIRST_PHASE || (kept > 0 && regime.has(RuntimeRule.TIMED_AT_ONCE));
+        return order.phase(round) >= FIRST_PHASE || kept > 0;
     }
 
     /** The timeout of the current round starts. */

@@ -2,25 +2,14 @@ package dev.earshot.runtime.progress;
 
 import static dev.earshot.runtime.progress.RuntimeRule.EARLY_TELLING;
 import static dev.earshot.runtime.progress.RuntimeRule.FALLBACK;
-import static dev.earshot.runtime.progress.RuntimeRule.FINISH_PHASE;
 import static dev.earshot.runtime.progress.RuntimeRule.FLOW_CONTROL;
-import static dev.earshot.runtime.progress.RuntimeRule.GRACE;
-import static dev.earshot.runtime.progress.RuntimeRule.LATE_REPEATS;
-import static dev.earshot.runtime.progress.RuntimeRule.LIAR_QUORUMS;
 import static dev.earshot.runtime.progress.RuntimeRule.MAJORITY_PACE;
 import static dev.earshot.runtime.progress.RuntimeRule.MEMORY;
 import static dev.earshot.runtime.progress.RuntimeRule.QUIET;
-import static dev.earshot.runtime.progress.RuntimeRule.RETENTION;
 import static dev.earshot.runtime.progress.RuntimeRule.SIDELINE;
-import static dev.earshot.runtime.progress.RuntimeRule.SYNCHRONOUS_ROUNDS;
 import static dev.earshot.runtime.progress.RuntimeRule.TELLING;
-import static dev.earshot.runtime.progress.RuntimeRule.TIMED_AT_ONCE;
-import static dev.earshot.runtime.progress.RuntimeRule.UNLEARNED_WAITS;
-import static dev.earshot.runtime.progress.RuntimeRule.WINDOW;
 
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.policy.SynchronisedTimeouts;
-import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.text.UnknownFormException;
 import java.time.Duration;
 import java.util.List;
@@ -38,31 +27,19 @@ import java.util.stream.Stream;
  * @param switches a bit for each rule that is on, at its ordinal
  */
 public record RuleSet(String row, int switches) {
-    /** The rules of release 0.5.0. */
-    public static final RuleSet RELEASE_0_5 = new RuleSet("0.5", 0).with(TELLING, QUIET);
-
-    /** The rules of release 0.6.0. */
-    public static final RuleSet RELEASE_0_6 = RELEASE_0_5
-            .named("0.6")
-            .with(FALLBACK, EARLY_TELLING, SYNCHRONOUS_ROUNDS, LIAR_QUORUMS, RETENTION, UNLEARNED_WAITS);
-
-    /** The rules of release 0.7.0. */
-    public static final RuleSet RELEASE_0_7 =
-            RELEASE_0_6.named("0.7").with(TIMED_AT_ONCE, LATE_REPEATS, GRACE, MAJORITY_PACE, MEMORY, WINDOW);
 
     /** The rules of releases 0.8.0 and 0.9.0. */
     public static final RuleSet RELEASE_0_8 =
-            RELEASE_0_7.named("0.8").without(WINDOW).with(FLOW_CONTROL, FINISH_PHASE);
+            new RuleSet("0.8", bits(TELLING, QUIET, FALLBACK, EARLY_TELLING, MAJORITY_PACE, MEMORY, FLOW_CONTROL));
 
     /** The rules of release 0.10.0. */
     public static final RuleSet RELEASE_0_10 = RELEASE_0_8.named("default@0.10").with(SIDELINE);
 
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
-    public static final RuleSet PLAIN = RELEASE_0_6.named("plain").without(FALLBACK, TELLING, EARLY_TELLING, QUIET);
+    public static final RuleSet PLAIN = new RuleSet("plain", 0);
 
     /** All rows. */
-    public static final List<RuleSet> TABLE =
-            List.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, RELEASE_0_10, PLAIN);
+    public static final List<RuleSet> TABLE = List.of(RELEASE_0_8, RELEASE_0_10, PLAIN);
 
     /** The rules of a policy that names none. */
     public static final RuleSet DEFAULT = RELEASE_0_10;
@@ -72,22 +49,37 @@ public record RuleSet(String row, int switches) {
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
-            "default, which is stored as default@0.10, plain for rounds without help, or those of an earlier release,"
-                    + " 0.5, 0.6, 0.7 or 0.8; single rules are switched as in default - fallback or plain + telling";
+            "default, which is stored as default@0.10, plain for rounds without help, or 0.8;"
+                    + " single rules are switched as in default - fallback or plain + telling";
 
-    /** What users call {@link #DEFAULT}, at the start of a text. */
-    private static final Pattern DEFAULT_NAME = Pattern.compile("^default(?![^\\s+-])");
+    /** The rows that stored files may name, and that no run follows any more. */
+    private static final List<String> REMOVED_ROWS = List.of("0.5", "0.6", "0.7");
+
+    private static final String WINDOW = "window";
+
+    /** The switches that stored files may name, and that are always on. */
+    private static final List<String> ALWAYS_ON = List.of(
+            "synchronous-rounds",
+            "liar-quorums",
+            "retention",
+            "unlearned-waits",
+            "timed-at-once",
+            "late-repeats",
+            "grace",
+            "finish-phase");
+
+    /** What users call {@link #DEFAULT}. */
+    private static final String DEFAULT_WORD = "default";
+
+    /** That word at the start of a text. */
+    private static final Pattern DEFAULT_NAME = Pattern.compile("^" + DEFAULT_WORD + "(?![^\\s+-])");
 
     /** A sign and the word after it. The hyphen within a word is no sign. */
     private static final Pattern CHANGE = Pattern.compile("\\G\\s*([+-])\\s*([a-z]+(?:-[a-z]+)*)");
 
     /** The rules under which the policy runs. */
     public static RuleSet of(RoundPolicy policy) {
-        return timeoutsOf(policy) instanceof RuledTimeouts ruled ? ruled.rules() : DEFAULT;
-    }
-
-    private static TimeoutPolicy timeoutsOf(RoundPolicy policy) {
-        return policy.timeouts() instanceof SynchronisedTimeouts own ? own.timeouts() : policy.timeouts();
+        return policy.rules().equals(DEFAULT_WORD) ? DEFAULT : parse(policy.rules());
     }
 
     /** The text with the name of today's row in place of {@code default}. Whatever is stored names its rules so. */
@@ -101,14 +93,46 @@ public record RuleSet(String row, int switches) {
      * @throws IllegalArgumentException if there is no such row or rule
      */
     public static RuleSet parse(String given) {
+        removedIn(given).ifPresent(removed -> {
+            throw new IllegalArgumentException(removed);
+        });
+        return parseStored(given);
+    }
+
+    /** What the text asks for that was removed, and what replaces it; empty if there is nothing. */
+    public static Optional<String> removedIn(String text) {
+        String name = rowIn(text);
+        if (REMOVED_ROWS.contains(name)) {
+            return Optional.of(
+                    "the rules " + name + " were removed in 0.10.0; use default, or plain for rounds without help");
+        }
+        for (Matcher change = CHANGE.matcher(text.substring(name.length())); change.find(); ) {
+            String word = change.group(2);
+            boolean isOn = change.group(1).equals("+");
+            if (isOn && word.equals(WINDOW)) {
+                return Optional.of(
+                        "the rule window was removed in 0.10.0; leave it out, since flow-control replaces it");
+            }
+            if (!isOn && ALWAYS_ON.contains(word)) {
+                return Optional.of("the rule " + word + " is always on since 0.10.0; leave its switch out");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** As {@link #parse}, but the default replaces a removed row, and removed switches are skipped. */
+    public static RuleSet parseStored(String given) {
         String text = pinned(given);
         String name = rowIn(text);
-        RuleSet rules = row(name).orElseThrow(() -> new UnknownFormException(given));
+        RuleSet rules =
+                REMOVED_ROWS.contains(name) ? DEFAULT : row(name).orElseThrow(() -> new UnknownFormException(given));
         String changes = text.substring(name.length()).stripTrailing();
         int end = 0;
         for (Matcher change = CHANGE.matcher(changes); change.find(); end = change.end()) {
-            RuntimeRule rule = rule(change.group(2));
-            rules = change.group(1).equals("+") ? rules.with(rule) : rules.without(rule);
+            if (!change.group(2).equals(WINDOW) && !ALWAYS_ON.contains(change.group(2))) {
+                RuntimeRule rule = rule(change.group(2));
+                rules = change.group(1).equals("+") ? rules.with(rule) : rules.without(rule);
+            }
         }
         if (end < changes.length()) {
             throw new IllegalArgumentException("'" + changes.substring(end).strip() + "' is not + or - and a rule");
@@ -161,18 +185,10 @@ public record RuleSet(String row, int switches) {
 
     /**
      * Whether a simulation suspects a process after {@link #SILENCE}, as deployed members do under all rules, unless it
-     * is told otherwise. Under the earlier rows it does not, since their stored studies must repeat.
+     * is told otherwise. Under the other rows it does not, since their stored studies must repeat.
      */
     public boolean suspects() {
         return row.equals(RELEASE_0_10.row);
-    }
-
-    /**
-     * Whether {@code memory} finds the cap of a user's timeout policy by asking it about timers that have not run out.
-     * The rows of release 0.7.0 do, since their stored studies must repeat.
-     */
-    public boolean probesEveryPolicy() {
-        return Stream.of(RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, PLAIN).anyMatch(it -> it.row.equals(row));
     }
 
     /** These rules, with some more switched on. */
@@ -187,12 +203,25 @@ public record RuleSet(String row, int switches) {
 
     /** The policy, under these rules in place of its own. */
     public RoundPolicy over(RoundPolicy policy) {
-        TimeoutPolicy timeouts = timeoutsOf(policy);
-        return policy.withTimeouts(over(timeouts instanceof RuledTimeouts ruled ? ruled.timeouts() : timeouts));
+        return new RoundPolicy(
+                policy.timeouts(),
+                policy.closing(),
+                policy.catchUp(),
+                policy.ahead(),
+                policy.leap(),
+                policy.repeat(),
+                policy.linger(),
+                policy.synchronousAcknowledged(),
+                policy.synchroniser(),
+                text());
     }
 
-    /** The timeouts, which make a policy run under these rules. */
-    public TimeoutPolicy over(TimeoutPolicy timeouts) {
-        return equals(DEFAULT) ? timeouts : new RuledTimeouts(timeouts, this);
+    /** The shortest text that {@link #parse} reads as these rules. */
+    public String text() {
+        RuleSet named = row(row).orElseThrow();
+        return Stream.of(RuntimeRule.values())
+                .filter(rule -> has(rule) != named.has(rule))
+                .map(rule -> (has(rule) ? " + " : " - ") + rule.word())
+                .collect(Collectors.joining("", named.equals(DEFAULT) ? DEFAULT_WORD : row, ""));
     }
 }

@@ -84,7 +84,7 @@ final class TimedFallback implements TimedRounds {
 
     @Override
     public boolean isTimed(int number) {
-        return regime.has(RuntimeRule.TIMED_AT_ONCE) || blocks.contains(number);
+        return true;
     }
 
     @Override
@@ -107,7 +107,7 @@ final class TimedFallback implements TimedRounds {
 
     /** Whether the current round is timed and lies between two blocks, and nothing has changed for a period. */
     boolean isResting() {
-        return regime.has(RuntimeRule.TIMED_AT_ONCE) && !isHopeful() && !blocks.contains(round);
+        return !isHopeful() && !blocks.contains(round);
     }
 
     @Override
@@ -175,7 +175,7 @@ final class TimedFallback implements TimedRounds {
      */
     boolean repeatsTo(int process) {
         return timers % TICKS == 0
-                || (timers == TICKS / 2 && majorityAt == NEVER && regime.has(RuntimeRule.GRACE))
+                || (timers == TICKS / 2 && majorityAt == NEVER)
                 || (timers < TICKS
                         && Integer.bitCount(timers) == 1
                         && others.reached(process) >= round - 1
@@ -187,14 +187,12 @@ final class TimedFallback implements TimedRounds {
         boolean isLeftBehind = timers > 0 && number < round - 1 && !silence.isHeardSince(process, openedAt);
         boolean wasAway =
                 silence.isSilent(process, now) || (timeout != NEVER && !silence.isHeardSince(process, now - timeout));
-        return regime.has(RuntimeRule.GRACE) && kept == 0 && (isLeftBehind || wasAway);
+        return kept == 0 && (isLeftBehind || wasAway);
     }
 
     /** A message may take half of the timeout, unless an earlier round has shown that the network is faster. */
     private boolean mayBeUnderWay() {
-        return regime.has(RuntimeRule.LATE_REPEATS)
-                && timers < TICKS / 2
-                && timers * tickNanos() / 2 < quickestMajority;
+        return timers < TICKS / 2 && timers * tickNanos() / 2 < quickestMajority;
     }
 
     /** Among liars, too few processes cannot call the others to their round, so they wait there. */
@@ -216,24 +214,23 @@ final class TimedFallback implements TimedRounds {
         if (majorityAt == NEVER) {
             return false;
         }
-        boolean hasGrace = regime.has(RuntimeRule.GRACE);
         boolean waits = false;
         boolean gaveUp = false;
-        int silent = 0;
         for (int q = 0; q < regime.n(); q++) {
             if (!isMissing(q, heard)) {
                 continue;
             }
             hasSeenLoss |= others.reached(q) > round;
             if (silence.isSilent(q, now)) {
-                silent++;
-            } else if (hasGrace && silence.missesGrace(q, round, majorityAt, now)) {
+                continue;
+            }
+            if (silence.missesGrace(q, round, majorityAt, now)) {
                 gaveUp = true;
             } else {
                 waits = true;
             }
         }
-        if (waits || (!hasGrace && 2 * silent >= regime.n())) {
+        if (waits) {
             return false;
         }
         remember(heard, gaveUp, now);

@@ -6,7 +6,6 @@ import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.runtime.progress.TimeoutFloor;
 import dev.earshot.runtime.progress.Timestamps;
 import dev.earshot.specs.RoundProcess;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -126,7 +125,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     @Override
     public @Nullable PaceReport reportFor(int peer, long clock) {
         Timestamps times = trips.toSend(peer, isBusy(), clock);
-        return times == null ? null : new PaceReport(times, false, List.of());
+        return times == null ? null : new PaceReport(times, null);
     }
 
     /** Long timeouts follow the round trips down too, as after a pause. */
@@ -191,9 +190,9 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
 
     /** Rule 2. Also, instances that cannot be decided must not keep the others parked. */
     @Override
-    public boolean timerRanOut(PacedInstance<P> it) {
+    public void timerRanOut(PacedInstance<P> it) {
         if (it.result != null) {
-            return true;
+            return;
         }
         int timeouts = it.machine.timer().expiredTimeouts();
         long since = member.clock() - it.machine.timer().timeout();
@@ -212,7 +211,6 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
                 toWake++;
             }
         }
-        return true;
     }
 
     private void park(PacedInstance<P> it) {
@@ -254,7 +252,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         it.runningSince = member.clock();
         it.machine.timer().attempt().renew(member.clock());
         isWaking = true;
-        member.of(it).releaseTimeouts(0, member.clock());
+        member.of(it).releaseTimeouts(member.clock());
         member.afterEvent(it);
         isWaking = false;
     }

@@ -14,9 +14,6 @@ public abstract class PacedInstance<P extends RoundProcess<?, ?>> {
     /** Its output or learned result; null until then. */
     public @Nullable Object result;
 
-    /** When its timer runs out. */
-    public long deadline;
-
     /** Whether {@link FlowControl} counts it. */
     boolean isUndecided;
 

@@ -4,10 +4,8 @@ import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 
-/** A member, as its {@link Recovery} sees it. Times are nanoseconds on its own clock, except for {@link #now}. */
+/** A member, as its {@link Recovery} sees it. Times are nanoseconds on its own clock. */
 public interface PacedMember<P extends RoundProcess<?, ?>> {
-    /** The time of its driver, in which deadlines are given. */
-    long now();
 
     long clock();
 
@@ -22,9 +20,6 @@ public interface PacedMember<P extends RoundProcess<?, ?>> {
 
     /** Call this when the machine has been given an event. The instance may have ended in it. */
     void afterEvent(PacedInstance<P> it);
-
-    /** The timer of the instance has run out, and runs again without its machine noticing. */
-    void setTimerAnew(PacedInstance<P> it, long nanos);
 
     /** Lets each instance look again at how long it waits, and for whom. */
     void reconsider();

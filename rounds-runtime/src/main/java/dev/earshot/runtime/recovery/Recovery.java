@@ -13,14 +13,8 @@ public interface Recovery<P extends RoundProcess<?, ?>> {
     /** A new instance is about to start. It may be made {@linkplain RoundMachine#startDormant dormant}. */
     default void starting(PacedInstance<P> it) {}
 
-    /** The member has restarted from its journal. */
-    default void restarted() {}
-
     /** An instance of that journal is about to resume. */
     default void resuming(PacedInstance<P> it) {}
-
-    /** The instance gets its result, within an event of its machine. */
-    default void decided(PacedInstance<P> it) {}
 
     /** The machine of the instance has handled an event, and may have ended. */
     default void update(PacedInstance<P> it) {}
@@ -31,10 +25,8 @@ public interface Recovery<P extends RoundProcess<?, ?>> {
     /** Lets waiting instances run, if there is room. The member calls this after each event. */
     default void schedule() {}
 
-    /** The timer of the instance has run out. Returns whether its machine is to handle that. */
-    default boolean timerRanOut(PacedInstance<P> it) {
-        return true;
-    }
+    /** The timer of the instance has run out, and its machine is about to handle that. */
+    default void timerRanOut(PacedInstance<P> it) {}
 
     /** What a batch to this peer carries now, if anything. */
     default @Nullable PaceReport reportFor(int peer, long clock) {
@@ -43,9 +35,6 @@ public interface Recovery<P extends RoundProcess<?, ?>> {
 
     /** The member handles a batch with this report, after all that was queued before it. */
     default void received(int peer, PaceReport report) {}
-
-    /** A report has named this instance. */
-    default void begunElsewhere(PacedInstance<P> it) {}
 
     /** Whether the peer has so long a queue that this probably holds the answers to what it asks. */
     default boolean isFarBehind(int peer) {

@@ -27,7 +27,9 @@ import java.util.Set;
  * held. With journals, it waits for a process that is down if the restart is {@linkplain Simulation#plan planned}.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> {
     /**
      * The result of a process.

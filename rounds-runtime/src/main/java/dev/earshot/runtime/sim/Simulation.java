@@ -114,7 +114,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      *
      * @param through wraps the transport of each process
      * @throws RefusedException if the algorithm cannot be run like this
+     * @hidden
      */
+    @Internal
     public Simulation(
             Protocol<P> protocol,
             int n,

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.text;
 
-import dev.earshot.specs.encoding.EncodedText;
+import dev.earshot.specs.engine.encoding.EncodedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

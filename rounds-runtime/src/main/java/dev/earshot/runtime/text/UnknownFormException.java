@@ -1,6 +1,6 @@
 package dev.earshot.runtime.text;
 
-import dev.earshot.specs.loading.SpellingSuggestions;
+import dev.earshot.specs.engine.loading.SpellingSuggestions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

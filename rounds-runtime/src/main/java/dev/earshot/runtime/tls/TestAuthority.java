@@ -1,5 +1,6 @@
 package dev.earshot.runtime.tls;
 
+import dev.earshot.specs.api.Internal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,7 +35,12 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
-/** A certificate authority for tests. Its key is never written, so it can sign nothing once it is gone. */
+/**
+ * A certificate authority for tests. Its key is never written, so it can sign nothing once it is gone.
+ *
+ * @hidden
+ */
+@Internal
 public final class TestAuthority {
     /** How long its own certificate is valid. */
     public static final Duration VALID = Duration.ofDays(90);

@@ -21,6 +21,7 @@ import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.Optional;
@@ -192,7 +193,12 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         return this;
     }
 
-    /** Lets a test observe its rounds and inject faults. */
+    /**
+     * Lets a test observe its rounds and inject faults.
+     *
+     * @hidden
+     */
+    @Internal
     public MemberBehavior<I, O, P> probe(Probe<P> experiment) {
         probe = Objects.requireNonNull(experiment, "probe");
         return this;

@@ -102,25 +102,23 @@ public record AdmissionState(
         return new AdmissionState(first.incarnation(), barred, starts, wentBack, peers, mark);
     }
 
-    /** @param whole whether to write more than a member of wire 1 stores */
-    byte[] bytes(boolean whole) {
+    byte[] bytes() {
         ByteWriter out = new ByteWriter();
         List<Known> known = new ArrayList<>();
         peers.forEach(it -> known.add(new Known(it.incarnation(), it.demanded().highest(), it.retired())));
         FIRST_PART.write(new FirstPart(incarnation, barred.highest(), known), out);
-        if (whole) {
-            barred.write(out);
-            TEXT.write(wentBack, out);
-            out.writeNumber(starts.size());
-            starts.forEach(it -> it.write(out));
-            for (Peer peer : peers) {
-                peer.demanded().write(out);
-                peer.mark().write(out);
-                out.writeNumber(peer.confirmedIn());
-            }
-            out.writeNumber(mark);
-            peers.forEach(it -> out.writeByte(it.isReplacement() ? 1 : 0));
+
+        barred.write(out);
+        TEXT.write(wentBack, out);
+        out.writeNumber(starts.size());
+        starts.forEach(it -> it.write(out));
+        for (Peer peer : peers) {
+            peer.demanded().write(out);
+            peer.mark().write(out);
+            out.writeNumber(peer.confirmedIn());
         }
+        out.writeNumber(mark);
+        peers.forEach(it -> out.writeByte(it.isReplacement() ? 1 : 0));
         return out.take();
     }
 }

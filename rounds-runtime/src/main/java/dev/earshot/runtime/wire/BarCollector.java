@@ -38,18 +38,14 @@ final class BarCollector {
     }
 
     /** A peer has accepted the incarnation, and demands that it stays out of these numbers. */
-    void demand(int peer, InstanceSet numbers, boolean sendsPages) {
+    void demand(int peer, InstanceSet numbers) {
         Demand demand = demands.get(peer);
         if (demand == null || !demand.numbers.equals(numbers)) {
             if (demand != null) {
                 // the peer has lost its journal too
                 barWhole(demand);
             }
-            demand = new Demand(numbers);
-            demands.put(peer, demand);
-        }
-        if (!sendsPages) {
-            barWhole(demand);
+            demands.put(peer, new Demand(numbers));
         }
     }
 

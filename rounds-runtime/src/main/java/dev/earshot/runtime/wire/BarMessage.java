@@ -4,15 +4,13 @@ import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The messages of wire 4 with which a new incarnation asks a peer for the exact instances behind its demand.
+ * The messages with which a new incarnation asks a peer for the exact instances behind its demand.
  *
  * @hidden
  */
 @Internal
 @NullMarked
 public sealed interface BarMessage extends Frame.Extension {
-    /** The version of the wire that has them. */
-    int SINCE = 4;
 
     /** Asks for the page that begins with this group. */
     record Request(int firstGroup) implements BarMessage {}

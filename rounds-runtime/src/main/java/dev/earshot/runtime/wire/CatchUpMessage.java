@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of wire 3 with which a member learns what it has missed. They concern group 0, unless they are
+ * The messages with which a member learns what it has missed. They concern group 0, unless they are
  * wrapped in an {@link InGroup}.
  *
  * @hidden
@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @NullMarked
 public sealed interface CatchUpMessage extends Frame.Extension {
-    /** The version of the wire that has them. */
-    int SINCE = 3;
-
-    /** The version that has them for the other groups. */
-    int IN_GROUPS_SINCE = 4;
 
     /** One of the other messages, for a group above 0. */
     record InGroup(int group, CatchUpMessage message) implements CatchUpMessage {}

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.member.Batch;
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 
 /**
@@ -9,7 +10,9 @@ import java.util.List;
  * @param from who it claims to be from
  * @param token what proves that
  * @param parts what it says
+ * @hidden
  */
+@Internal
 public record Frame(int from, Token token, List<Part> parts) {
     /** A part of a frame. */
     public sealed interface Part {}

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The text with which a member greets a client. Its first line names the process and what it runs. Clients of wire 1
- * check only that prefix, so further lines of the form {@code key=value} can follow; unknown keys are skipped.
+ * The text with which a member greets a client. Its first line names the process and what it runs. Further
+ * lines have the form {@code key=value}; unknown keys are skipped.
  *
  * @hidden
  */
@@ -68,17 +68,8 @@ public record Greeting(String text) {
      * @throws MalformedException if this is not the greeting of a member
      */
     public Optional<String> differenceForMember(Identity own) {
-        return wire() == 1 ? differenceOnWire1(own, identity()) : own.difference(identity());
-    }
-
-    /** A member of wire 1 refuses every text but its own. */
-    static Optional<String> differenceOnWire1(Identity own, Identity other) {
-        return own.difference(other)
-                .or(() -> own.text().equals(other.text())
-                        ? Optional.empty()
-                        : Optional.of("it speaks only wire 1, which compares class files, and has " + other.text()
-                                + " where this member has " + own.text()
-                                + "; upgrade it, or start this member with the classes that the group began with"));
+        Identity other = identity();
+        return Wire.refusalOf(wire()).or(() -> own.difference(other));
     }
 
     private Optional<String> entry(String key) {

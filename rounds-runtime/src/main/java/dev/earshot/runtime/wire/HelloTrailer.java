@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What follows a hello on wire 2.
+ * What follows a hello.
  *
  * @param version the highest version of the wire that the sender speaks
  * @param journal how far the sender's journal has come

@@ -23,7 +23,7 @@ public final class InstanceBar {
     /** The bound on the runs of one group. It is above the number of gaps that a member keeps free. */
     public static final int MOST_RUNS = 8192;
 
-    /** What members before wire 4 have demanded, who name no groups. */
+    /** What was demanded without the pages that name its groups. */
     private final InstanceSet everywhere = new InstanceSet();
 
     private final SortedMap<Integer, InstanceSet> byGroup = new TreeMap<>();

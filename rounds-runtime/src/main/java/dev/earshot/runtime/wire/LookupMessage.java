@@ -4,15 +4,13 @@ import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The messages of wire 4 with which a member asks what a peer has of one instance. They start no instance.
+ * The messages with which a member asks what a peer has of one instance. They start no instance.
  *
  * @hidden
  */
 @Internal
 @NullMarked
 public sealed interface LookupMessage extends Frame.Extension {
-    /** The version of the wire that has them. */
-    int SINCE = 4;
 
     /** @param ticket unique over all starts of the sender */
     record Question(long ticket, int group, long instance) implements LookupMessage {}

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What keeps an admitted member from being ready. A {@link MemberStatus} cannot gain a component, so the member's entry
- * for itself holds the condition as a negative silence. Clients of all releases read that as not ready.
+ * What keeps an admitted member from being ready. The components of a {@link MemberStatus} are its bytes on the wire,
+ * where the member's entry for itself holds the condition as a negative silence.
  *
  * @hidden
  */

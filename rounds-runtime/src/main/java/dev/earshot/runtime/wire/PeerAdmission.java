@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Who has forgotten.</b> A journal begins with a random incarnation. A member stores the incarnation of every
  * other member. When it meets a new one, it retires the old one for good, and names the instances that it has heard of.
  * A new incarnation is admitted when <em>all</em> others have named theirs, since any of them may have counted a vote
- * of the old one. It takes part in none of those. On wire 4 it first asks for their {@linkplain BarCollector exact
+ * of the old one. It takes part in none of those. It first asks for their {@linkplain BarCollector exact
  * numbers}. {@link JournalStanding} says when the operator must agree too.
  *
- * <p><b>Who went back.</b> On wire 2 a member also stores a mark of each other one's journal, and listens only to the
+ * <p><b>Who went back.</b> A member also stores a mark of each other one's journal, and listens only to the
  * start that the mark names. It shows the mark in its hellos. A member that has started again confirms that its journal
  * has that point, and only then the other adopts the new start. If the journal lacks it, the member stops for good. A
  * sound journal has every point that it ever had, so no delay of a hello can stop its member.
@@ -48,16 +48,14 @@ public final class PeerAdmission {
         long incarnation;
         InstanceSet demanded = new InstanceSet();
         List<Long> retired = List.of();
-        /** How far the other's journal has come; none while the two speak wire 1. */
+        /** How far the other's journal has come; none until a start of it is adopted. */
         JournalSyncMark mark = JournalSyncMark.NONE;
         /** The answer to the mark that the other has shown last. */
         Optional<JournalSyncMark> confirmed = Optional.empty();
 
         Token given = Token.NONE;
         Token taken = Token.NONE;
-        /** The highest version of both, unless the other speaks only wire 1. */
-        int version = 2;
-        /** Whether the other has accepted this incarnation, and on wire 2 this start. */
+        /** Whether the other has accepted this incarnation, and this start. */
         boolean accepted;
 
         boolean helloDue;
@@ -80,9 +78,7 @@ public final class PeerAdmission {
     private record Answer(Token shown, long accepted, long floor) {}
 
     private final int self;
-    private final String text;
-    /** Null if the member speaks only wire 1. */
-    private final @Nullable Identity identity;
+    private final Identity identity;
 
     private final RandomGenerator random;
     private final Consumer<String> notices;
@@ -95,7 +91,6 @@ public final class PeerAdmission {
     private final InstanceBar bar;
     private final BarCollector collector;
     private final JournalStanding standing;
-    private final int highestVersion;
     private PidSet silent = PidSet.empty();
     private String wentBack;
     private boolean admitted;
@@ -104,9 +99,6 @@ public final class PeerAdmission {
     /**
      * Of one process in a group of n.
      *
-     * @param text its identity on wire 1
-     * @param identity its identity on wire 2; null if it speaks only wire 1
-     * @param highestVersion of the wire that it speaks
      * @param kept what {@link #state} gave last; empty for a new incarnation
      * @param keptBar what {@link #barToKeep} gave; null if it gave nothing
      * @param position at which its journal was opened
@@ -116,9 +108,7 @@ public final class PeerAdmission {
     public PeerAdmission(
             int n,
             int self,
-            String text,
-            @Nullable Identity identity,
-            int highestVersion,
+            Identity identity,
             byte[] kept,
             @Nullable InstanceBar keptBar,
             long position,
@@ -127,9 +117,7 @@ public final class PeerAdmission {
             RandomGenerator random,
             Consumer<String> notices) {
         this.self = self;
-        this.text = text;
         this.identity = identity;
-        this.highestVersion = highestVersion;
         this.random = random;
         this.standing = standing;
         this.notices = notices;
@@ -146,7 +134,7 @@ public final class PeerAdmission {
                 link.demanded = peer.demanded();
                 link.retired = peer.retired();
                 link.isReplacement = peer.isReplacement();
-                link.mark = identity == null ? JournalSyncMark.NONE : peer.mark();
+                link.mark = peer.mark();
                 confirmedIn.set(q, peer.confirmedIn());
             }
         }
@@ -239,20 +227,13 @@ public final class PeerAdmission {
         return links[process].accepted;
     }
 
-    /**
-     * The version of the wire that it speaks with the process.
-     */
-    public int version(int process) {
-        return links[process].mark.id() == 0 ? 1 : links[process].version;
-    }
-
     /** The token that frames for the process must carry. */
     public Token token(int to) {
         return links[to].taken;
     }
 
     /**
-     * What frames of wire 2 say of this member's journal.
+     * What frames say of this member's journal.
      */
     public SenderJournalPosition stamp() {
         return new SenderJournalPosition(
@@ -262,15 +243,13 @@ public final class PeerAdmission {
     /**
      * A frame without a hello came, with the right token. Returns whether it is of the start that this member listens
      * to, and if so remembers how far that one's journal has come.
-     *
-     * @param stamp null on wire 1
      */
-    public boolean listensTo(int from, @Nullable SenderJournalPosition stamp) {
+    public boolean listensTo(int from, SenderJournalPosition stamp) {
         Link link = links[from];
-        if (link.mark.id() != (stamp == null ? 0 : stamp.id())) {
+        if (link.mark.id() != stamp.id()) {
             return false;
         }
-        if (stamp != null && stamp.position() > link.mark.position()) {
+        if (stamp.position() > link.mark.position()) {
             link.mark = link.mark.at(stamp.position());
         }
         return true;
@@ -279,26 +258,31 @@ public final class PeerAdmission {
     /**
      * A hello came.
      *
-     * @param trailer null if the sender speaks only wire 1
+     * @param trailer null if the sender speaks only wire 1, which is refused
      * @param heard the instances that this member has heard of
      * @return whether it is of the process and the start that this member listens to
      * @throws RefusedException if this member must stop
      */
     public boolean hello(int from, Token token, Frame.Hello hello, @Nullable HelloTrailer trailer, InstanceSet heard) {
         Link link = links[from];
-        HelloTrailer more = identity == null ? null : trailer;
+
         if (!proves(from, token)) {
             link.answer = new Answer(hello.offered(), 0, 0);
             return false;
         }
-        if (!fits(from, hello, more)) {
+        if (trailer == null) {
+            refuse(from, Wire.refusalOf(Wire.VERSION).orElseThrow());
             return false;
         }
+        Optional<String> difference = Wire.refusalOf(trailer.version()).or(() -> difference(trailer.identity()));
+        difference.ifPresent(it -> refuse(from, it));
+        return difference.isEmpty() && believes(from, hello, trailer, heard);
+    }
+
+    private boolean believes(int from, Frame.Hello hello, HelloTrailer trailer, InstanceSet heard) {
+        Link link = links[from];
         boolean known = hello.incarnation() == link.incarnation;
-        // a start of wire 1 cannot open a journal that has spoken wire 2, so it has an older copy
-        if (hello.incarnation() == 0
-                || link.retired.contains(hello.incarnation())
-                || (known && more == null && link.mark.id() != 0)) {
+        if (hello.incarnation() == 0 || link.retired.contains(hello.incarnation())) {
             link.answer = new Answer(hello.offered(), hello.incarnation(), NEVER);
             return false;
         }
@@ -306,62 +290,47 @@ public final class PeerAdmission {
             throw replaced(from);
         }
         JournalSyncMark remembered =
-                more != null && more.rememberedOf() == incarnation ? more.remembered() : JournalSyncMark.NONE;
-        if (more != null) {
-            confirm(from, remembered);
-        }
+                trailer.rememberedOf() == incarnation ? trailer.remembered() : JournalSyncMark.NONE;
+        confirm(from, remembered);
         if (!known) {
             meet(from, hello.incarnation(), heard);
         }
-        if (more != null && !adopts(from, more)) {
+        if (!adopts(from, trailer)) {
             link.answer = new Answer(hello.offered(), link.incarnation, link.demanded.highest());
             return false;
         }
-        if (more != null) {
-            link.version = Math.min(highestVersion, more.version());
-        }
-        link.isSure |= more == null || !more.isInDoubt();
+
+        link.isSure |= !trailer.isInDoubt();
         link.isInDoubt = !link.isSure;
-        if (hello.accepted() == incarnation && (more == null ? hello.floor() > 0 : more.remembers())) {
+        if (hello.accepted() == incarnation && trailer.remembers()) {
             standing.remembered();
         }
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();
-        if (more != null && remembered.id() != lineage.current().id()) {
+        if (remembered.id() != lineage.current().id()) {
             // the other waits for the confirmation
             link.helloDue = true;
         } else if (hello.accepted() == incarnation) {
-            accepted(from, more == null ? InstanceSet.upTo(hello.floor()) : more.demanded());
+            accepted(from, trailer.demanded());
         }
         return true;
     }
 
-    private boolean fits(int from, Frame.Hello hello, @Nullable HelloTrailer trailer) {
-        Optional<String> difference = difference(from, hello, trailer);
-        if (difference.isPresent() && !admitted) {
-            throw new RefusedException(difference.get());
+    /** A member that has run before only complains, since the others may need it. */
+    private void refuse(int from, String difference) {
+        String text = "p" + from + " does not fit: " + difference;
+        if (!admitted) {
+            throw new RefusedException(text);
         }
-        difference.ifPresent(it -> notices.accept("refuses p" + from + ": " + it));
-        return difference.isEmpty();
+        notices.accept("refuses p" + from + ": " + text);
     }
 
-    private Optional<String> difference(int from, Frame.Hello hello, @Nullable HelloTrailer trailer) {
-        if (trailer == null ? hello.identity().equals(text) : trailer.identity().equals(identity)) {
-            return Optional.empty();
-        }
-        if (identity == null) {
-            return Optional.of("p" + from + " runs " + hello.identity() + ", and p" + self + " runs " + text
-                    + "; give all members the same file and the same classes");
-        }
-        Optional<String> difference;
+    private Optional<String> difference(Identity other) {
         try {
-            difference = trailer == null
-                    ? Greeting.differenceOnWire1(identity, Identity.ofText(hello.identity()))
-                    : identity.difference(trailer.identity());
+            return other.equals(identity) ? Optional.empty() : identity.difference(other);
         } catch (MalformedException e) {
-            difference = Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(String.valueOf(e.getMessage()));
         }
-        return difference.map(it -> "p" + from + " does not fit: " + it);
     }
 
     /** Checks that this journal has the point that the other remembers of it. */
@@ -400,9 +369,7 @@ public final class PeerAdmission {
             link.accepted = false;
             link.helloDue = true;
             unkept = true;
-            Optional.ofNullable(identity)
-                    .flatMap(own -> own.note(trailer.identity()))
-                    .ifPresent(note -> notices.accept("notes that p" + from + " " + note));
+            identity.note(trailer.identity()).ifPresent(note -> notices.accept("notes that p" + from + " " + note));
         }
         return listensTo(from, new SenderJournalPosition(journal.id(), journal.position()));
     }
@@ -441,7 +408,7 @@ public final class PeerAdmission {
         links[from].helloDue |= !links[from].accepted;
         links[from].accepted = true;
         if (!admitted) {
-            collector.demand(from, demanded, version(from) >= BarMessage.SINCE);
+            collector.demand(from, demanded);
         }
         admitIfComplete();
     }
@@ -512,8 +479,7 @@ public final class PeerAdmission {
             peers.add(new AdmissionState.Peer(
                     it.incarnation, it.demanded, it.retired, it.mark, lineage.confirmedIn(q), it.isReplacement));
         }
-        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers, standing.mark())
-                .bytes(identity != null);
+        return new AdmissionState(incarnation, barred, lineage.starts(), wentBack, peers, standing.mark()).bytes();
     }
 
     /**
@@ -554,23 +520,21 @@ public final class PeerAdmission {
         if (!processes.equals(silent)) {
             silent = processes;
             for (int q = 0; q < links.length; q++) {
-                links[q].helloDue |= version(q) > 1;
+                links[q].helloDue |= links[q].mark.id() != 0;
             }
         }
     }
 
     private Frame frame(Link link, Token shown, long accepted, long floor) {
-        Frame.Hello hello = new Frame.Hello(link.given, text, incarnation, accepted, floor);
-        if (identity == null) {
-            return new Frame(self, shown, List.of(hello));
-        }
+        Frame.Hello hello = new Frame.Hello(link.given, identity.text(), incarnation, accepted, floor);
+
         return new Frame(
                 self,
                 shown,
                 List.of(
                         hello,
                         new HelloTrailer(
-                                highestVersion,
+                                Wire.LATEST,
                                 identity,
                                 lineage.current(),
                                 link.incarnation,

@@ -4,7 +4,7 @@ import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The first part of a frame of wire 2: the start of the sender, and the position of its journal on which the frame
+ * The first part of a frame that is no hello: the start of the sender, and the position of its journal on which the frame
  * depends.
  *
  * @hidden

@@ -1,8 +1,14 @@
 package dev.earshot.runtime.wire;
 
+import dev.earshot.specs.api.Internal;
 import java.util.random.RandomGenerator;
 
-/** A secret of 128 bits that one member gives to one other, which shows it in every frame. */
+/**
+ * A secret of 128 bits that one member gives to one other, which shows it in every frame.
+ *
+ * @hidden
+ */
+@Internal
 public record Token(long high, long low) {
     static final Token NONE = new Token(0, 0);
 

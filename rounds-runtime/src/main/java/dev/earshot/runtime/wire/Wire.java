@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public final class Wire {
     /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
-    /** The highest version that this release speaks. Two members use the highest that both speak. */
+    /** The version that this release speaks. A later release falls back to it, and an earlier one is refused. */
     public static final int LATEST = 5;
     /** No header of a frame has more bytes. */
     public static final int LARGEST_HEADER = 46;
@@ -53,7 +53,7 @@ public final class Wire {
     private static final int REPORTED_MESSAGES = 13;
     private static final int MESSAGES_WITH_LATENESS = 14;
 
-    /** The first byte of the frames from wire 2 on. */
+    /** The first byte of all frames but hellos. */
     private static final int STAMPED = 2;
 
     private static final Reply.Kind[] KINDS = Reply.Kind.values();
@@ -99,18 +99,22 @@ public final class Wire {
         return identity;
     }
 
-    /** The same as the text that wire 1 compares. */
-    public String identity() {
-        return identity.text();
+    /** Why a member that speaks at most this version is refused, and what to do; empty if it is not. */
+    public static Optional<String> refusalOf(int version) {
+        return version >= LATEST
+                ? Optional.empty()
+                : Optional.of("it runs a release before 0.9.0, which speaks version " + version
+                        + " of the wire, and this Earshot needs version " + LATEST
+                        + "; upgrade all members to 0.9.0 first");
     }
 
-    /** Begins a hello or a frame of wire 1; parts follow. */
+    /** Begins a hello. */
     public static void writeHeader(int from, Token token, ByteWriter out) {
         out.writeByte(VERSION);
         writeSender(from, token, out);
     }
 
-    /** Begins a frame of wire 2 or later; parts follow. */
+    /** Begins any other frame; parts follow. */
     public static void writeHeader(int from, Token token, SenderJournalPosition stamp, ByteWriter out) {
         out.writeByte(STAMPED);
         writeSender(from, token, out);
@@ -224,7 +228,7 @@ public final class Wire {
             parts.add(new SenderJournalPosition(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
-            int kind = in.readChoice(version == VERSION ? INPUT : MESSAGES_WITH_LATENESS);
+            int kind = in.readChoice(MESSAGES_WITH_LATENESS);
             if (kind == HELLO) {
                 if (version > VERSION) {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
@@ -232,6 +236,10 @@ public final class Wire {
                 Frame.Hello hello = HELLOS.read(in);
                 Optional<HelloTrailer> trailer = trailers.read(in);
                 return new Frame(from, token, trailer.isEmpty() ? List.of(hello) : List.of(hello, trailer.get()));
+            }
+            if (version == VERSION) {
+                throw new MalformedException(
+                        "it is from p" + from + ", and " + refusalOf(VERSION).orElseThrow());
             }
             if (!proved.test(from, token)) {
                 throw new MalformedException("it claims to be from p" + from + ", without the token of p" + from

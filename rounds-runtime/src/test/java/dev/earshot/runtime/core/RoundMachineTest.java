@@ -25,7 +25,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.specs.engine.loading.UnlinkedCodeError;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.toy.ToyFloodMin;

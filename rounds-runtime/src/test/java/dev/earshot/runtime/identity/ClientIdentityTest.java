@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client among ports that greet as members of different builds do. */
 class ClientIdentityTest {
-    private static final String OLD = " of 'local' (n=%d, Vote<%s>, fingerprint 0123456789abcdef)";
 
     @TempDir
     Path folder;
@@ -59,7 +58,11 @@ class ClientIdentityTest {
     }
 
     private static String greeting(int p, Class<?> variant) {
-        return Greeting.of(p, Identity.of("local", 6, 1, Protocol.of(variant, Map.of()), Integer.class))
+        return greeting(p, 6, variant, Integer.class);
+    }
+
+    private static String greeting(int p, int n, Class<?> variant, Class<?> values) {
+        return Greeting.of(p, Identity.of("local", n, 1, Protocol.of(variant, Map.of()), values))
                 .text();
     }
 
@@ -69,9 +72,9 @@ class ClientIdentityTest {
                         0,
                         greeting(0, Variants.Rewritten.Vote.class),
                         greeting(1, Variants.Fixed.Vote.class),
-                        "p2" + OLD.formatted(6, "Integer"),
+                        greeting(2, Variants.Original.Vote.class),
                         greeting(3, Variants.OtherThreshold.Vote.class),
-                        "p4" + OLD.formatted(6, "Long"),
+                        greeting(4, 6, Variants.Original.Vote.class, Long.class),
                         "p5 of 'local', a worker")
                 .contacts();
 
@@ -84,8 +87,21 @@ class ClientIdentityTest {
     }
 
     @Test
+    void a_client_refuses_a_member_of_a_release_before_0_9_0_by_name() throws Exception {
+        String older =
+                greeting(1, 2, Variants.Original.Vote.class, Integer.class).replace("wire=5", "wire=4");
+
+        Contact contact = among(0, greeting(0, 2, Variants.Original.Vote.class, Integer.class), older)
+                .contacts()
+                .get(1);
+
+        assertThat(contact.misfit()).isTrue();
+        assertThat(contact.trouble()).contains("upgrade all members to 0.9.0 first");
+    }
+
+    @Test
     void a_stray_number_does_not_use_up_the_numbers_of_a_client() throws Exception {
-        Client client = among(41, "p0" + OLD.formatted(1, "Integer"));
+        Client client = among(41, greeting(0, 1, Variants.Original.Vote.class, Integer.class));
 
         assertThat(client.propose(Wire.LAST_INSTANCE, List.of(1))).isNotDone();
 
@@ -94,7 +110,7 @@ class ClientIdentityTest {
 
     @Test
     void a_client_takes_no_low_number_while_a_stray_one_hides_which_are_in_use() throws Exception {
-        Client client = among(Wire.LAST_INSTANCE - 5, "p0" + OLD.formatted(1, "Integer"));
+        Client client = among(Wire.LAST_INSTANCE - 5, greeting(0, 1, Variants.Original.Vote.class, Integer.class));
 
         assertThat(client.next()).isEqualTo(Wire.LAST_INSTANCE - 4);
     }

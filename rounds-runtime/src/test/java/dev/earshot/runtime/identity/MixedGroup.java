@@ -42,11 +42,16 @@ final class MixedGroup {
             return of(Identity.of("g", n, 1, protocol, Integer.class), protocol, n);
         }
 
-        /** Speaks only wire 1, and stores only an owner text, whose fingerprint is that of other class files. */
-        static Build previous(Protocol<?> protocol, int n) {
-            String text = LegacyIdentityText.of("g", n, 1, protocol, Integer.class)
-                    .replaceFirst("fingerprint \\w+", "fingerprint 0123456789abcdef");
-            return new Build(of(Identity.ofText(text), protocol, n).blueprint.speaking(1), new byte[0]);
+        /** Says in its hellos that it speaks at most this version of the wire, and adds an unknown entry. */
+        Build speaking(int highest) {
+            ByteWriter version = new ByteWriter();
+            version.writeNumber(highest);
+            ByteWriter entries = new ByteWriter();
+            entries.writeNumber(1);
+            entries.writeBytes(version.take());
+            entries.writeNumber(1000);
+            entries.writeBytes(new byte[] {1, 2, 3});
+            return new Build(blueprint, entries.take());
         }
 
         /** Records no instructions, like Earshot 0.9.0. */
@@ -57,14 +62,7 @@ final class MixedGroup {
         /** Offers a higher version of the wire, and has unknown entries in its identity and its hellos. */
         static Build next(Protocol<?> protocol, int n) {
             Identity identity = StoredForms.with(Identity.of("g", n, 1, protocol, Integer.class), "behaviour-2", "new");
-            ByteWriter version = new ByteWriter();
-            version.writeNumber(Wire.LATEST + 1);
-            ByteWriter trailer = new ByteWriter();
-            trailer.writeNumber(1);
-            trailer.writeBytes(version.take());
-            trailer.writeNumber(1000);
-            trailer.writeBytes(new byte[] {1, 2, 3});
-            return new Build(of(identity, protocol, n).blueprint, trailer.take());
+            return of(identity, protocol, n).speaking(Wire.LATEST + 1);
         }
 
         private static Build of(Identity identity, Protocol<?> protocol, int n) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** {@link MixedGroup} checks throughout that no instance has two values, and that no start loses a result. */
 class RollingUpgradeTest {
     private static final Protocol<?> PAXOS = Protocol.of(ToyLastVoting<Integer>::new);
-    private static final Build PREVIOUS = Build.previous(PAXOS, 3);
+    private static final Build PREVIOUS = Build.withoutInstructions(PAXOS, 3);
     private static final Build CURRENT = Build.current(PAXOS, 3);
     private static final Build NEXT = Build.next(PAXOS, 3);
 
@@ -95,16 +95,16 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void without_its_journal_a_member_with_other_class_files_cannot_join_members_of_wire_1() {
+    void a_member_of_a_release_before_0_9_0_is_refused_by_name_and_the_others_go_on() {
         MixedGroup group = running(0);
         group.kill(0);
-        group.loseDisk(0);
 
-        group.start(0, CURRENT);
+        group.start(0, PREVIOUS.speaking(4));
+        group.run(3000, true);
 
-        assertThatThrownBy(() -> group.run(3000, true))
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("it speaks only wire 1, which compares class files");
+        runUntilTold(group, 1, group.proposed(), 0);
+        assertThat(group.notices)
+                .anyMatch(line -> line.contains("refuses p0") && line.contains("upgrade all members to 0.9.0 first"));
     }
 
     @Test

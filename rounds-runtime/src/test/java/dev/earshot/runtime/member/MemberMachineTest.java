@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members in virtual time: one thread, batches in a queue, ticks when nothing else happens. */
-@SuppressWarnings("deprecation") // the deprecated constructor keeps its behaviour
 class MemberMachineTest {
     private static final Protocol<ToyLastVoting<Integer>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Integer>());
     private static final RoundPolicy POLICY = RoundPolicy.timeout(Duration.ofMillis(10));
@@ -41,14 +40,21 @@ class MemberMachineTest {
     private long now;
     private int mostLive = 1000;
 
+    private MemberMachine.Builder<ToyLastVoting<Integer>> builder(
+            int n, int p, RoundPolicy policy, Transport transport) {
+        return MemberMachine.builder(ProcessContext.of(PROTOCOL, n, Pid.of(p), policy), transport)
+                .faults(faults.from(Pid.of(p), n))
+                .seed(0)
+                .noticesAfter(1_000_000)
+                .overseen();
+    }
+
     private void group(int n, RoundPolicy policy) {
         for (int p = 0; p < n; p++) {
             int self = p;
-            members.add(new MemberMachine<>(
-                    ProcessContext.of(PROTOCOL, n, Pid.of(p), policy),
-                    faults.from(Pid.of(p), n),
-                    (to, batch) -> mail.add(new Sent(self, to, batch)),
-                    MemberSettings.of(mostLive, 64, 0)));
+            members.add(builder(n, p, policy, (to, batch) -> mail.add(new Sent(self, to, batch)))
+                    .limits(mostLive, 64)
+                    .build());
         }
     }
 
@@ -508,11 +514,10 @@ class MemberMachineTest {
 
     /** One of a group of one, or of three, with this journal. */
     private MemberMachine<ToyLastVoting<Integer>> kept(int n, Journal<ToyLastVoting<Integer>> journal) {
-        return new MemberMachine<>(
-                ProcessContext.of(PROTOCOL, n, Pid.of(0), POLICY),
-                faults.from(Pid.of(0), n),
-                (to, batch) -> log.add("sent to p" + to),
-                new MemberSettings<>(10, 10, MemberSettings.SOON, 0, journal, Joining.whenTold(), false));
+        return builder(n, 0, POLICY, (to, batch) -> log.add("sent to p" + to))
+                .limits(10, 10)
+                .journal(journal)
+                .build();
     }
 
     private final class Learning extends Told {
@@ -577,18 +582,10 @@ class MemberMachineTest {
         Told told = new Told(3);
         for (int p = 0; p < 3; p++) {
             int self = p;
-            members.add(new MemberMachine<>(
-                    ProcessContext.of(PROTOCOL, 3, Pid.of(p), POLICY),
-                    faults.from(Pid.of(p), 3),
-                    (to, batch) -> mail.add(new Sent(self, to, batch)),
-                    new MemberSettings<>(
-                            10,
-                            10,
-                            MemberSettings.SOON,
-                            0,
-                            Journal.none(),
-                            (member, instance, time) -> member.start(instance, 10 + self, told, time),
-                            false)));
+            members.add(builder(3, p, POLICY, (to, batch) -> mail.add(new Sent(self, to, batch)))
+                    .limits(10, 10)
+                    .joining((member, instance, time) -> member.start(instance, 10 + self, told, time))
+                    .build());
         }
 
         members.get(1).start(5, 1, told, now);

@@ -2,7 +2,6 @@ package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
@@ -169,7 +168,7 @@ class BeyondTheModelTest {
         group.crash(2);
         assertThat(group.decide(1, 7)).containsExactly(List.of(7), List.of(7));
 
-        group.startOnWire(CatchUpMessage.SINCE, 0, 1, 2);
+        group.start(0, 1, 2);
         group.run(3000);
 
         assertThat(group.get(2).results()).hasSize(hasLiars ? 0 : 1);

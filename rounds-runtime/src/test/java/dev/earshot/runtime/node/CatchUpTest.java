@@ -17,7 +17,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyCounting;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -291,29 +290,6 @@ class CatchUpTest {
         }
         catchUp.tick(peers, 0);
         return fresh.lostAt(2);
-    }
-
-    @Test
-    void a_peer_of_wire_2_is_not_asked() {
-        group.lost = mail -> {
-            boolean hello = mail.from() == 0 && mail.frame()[0] == Wire.VERSION;
-            if (hello) {
-                // a later entry replaces the version
-                group.deliver(new ScriptedGroup.Mail(
-                        0, mail.to(), HexFormat.of().parseHex(HexFormat.of().formatHex(mail.frame()) + "020204")));
-            }
-            return hello;
-        };
-        group.sharesInputs = false;
-        group.start(0);
-        group.sent.clear();
-        group.run(3000);
-
-        assertThat(group.sent)
-                .filteredOn(mail -> parts(mail).anyMatch(CatchUpMessage.class::isInstance))
-                .extracting(ScriptedGroup.Mail::to)
-                .containsOnly(1, 2);
-        assertThat(group.decide(1, 7)).containsExactly(7, 7, 7);
     }
 
     private static Stream<Frame.Part> parts(ScriptedGroup.Mail mail) {

@@ -92,21 +92,6 @@ class NodeMachineTest {
     }
 
     @Test
-    void a_member_that_wire_1_has_barred_from_every_number_comes_back_after_the_upgrade() {
-        group.startOnWire(1, 0, 1, 2);
-        group.decide(LAST_INSTANCE, 7);
-        group.loseJournal(2);
-        group.startOnWire(1, 2);
-        group.start(0, 1, 2);
-        assertThat(group.decide(1, 7)).containsExactly(7, 7, ABSENT);
-
-        group.loseJournal(2);
-        group.start(2);
-
-        assertThat(group.decide(2, 8)).containsExactly(8, 8, 8);
-    }
-
-    @Test
     void a_number_for_which_joining_throws_stops_nobody() {
         group.joining = Math::toIntExact;
         group.start(0, 1, 2);
@@ -120,6 +105,20 @@ class NodeMachineTest {
         assertThat(group.notices)
                 .contains("p0 does not join instance 4611686018427387904, since joining(…) gives no input:"
                         + " java.lang.ArithmeticException: integer overflow");
+    }
+
+    @Test
+    void members_that_are_full_of_different_instances_meet_in_the_lowest() {
+        group.mostInstances = 1;
+        group.start(0, 1, 2);
+        group.crash(2);
+        List<Reply> lowest = group.propose(0, 0, 1, 7);
+        group.propose(1, 0, 2, 7);
+
+        group.propose(1, 0, 1, 7);
+        group.run(1000);
+
+        assertThat(lowest).extracting(Reply::value).containsExactly(7);
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
 import dev.earshot.runtime.wire.Reply;
-import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -258,14 +257,6 @@ class ReadTest {
     }
 
     @Test
-    void peers_that_know_no_lookups_count_as_silent() {
-        group.startOnWire(3, 0, 1);
-        group.start(2);
-
-        assertThat(read(2, 0, 1, 5)).containsExactly(InstanceState.of(Kind.UNANSWERED));
-    }
-
-    @Test
     void a_barred_instance_is_not_called_lost_while_peers_are_silent() {
         group.start(0, 1, 2);
         group.decide(1, 7);
@@ -288,7 +279,7 @@ class ReadTest {
         group.start(0, 1, 2);
         group.decide(1, 7);
 
-        group.open(Wire.LATEST, 0);
+        group.open(0);
 
         assertThat(read(0, 0, 1, 1)).containsExactly(InstanceState.decided(7));
     }

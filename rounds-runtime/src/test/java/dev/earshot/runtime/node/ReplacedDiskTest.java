@@ -269,21 +269,4 @@ class ReplacedDiskTest {
                 .contains("p0 learns no results of the instances that it skips, since ToyCounting does not accept"
                         + " a result from a single peer");
     }
-
-    @Test
-    void beside_peers_of_wire_3_it_learns_group_0_and_passes_their_whole_demand_on() {
-        group.startOnWire(3, 0, 1, 2);
-        group.decide(0, 1, 7);
-        group.decide(0, 2, 7);
-
-        replaceDisk(0);
-        awaitReady(0);
-        assertThat(group.get(0).results()).hasSize(2);
-        group.start(1, 2);
-        replaceDisk(1);
-
-        assertThat(group.get(1).isBarred(1, 2)).isTrue();
-        group.start(1);
-        assertThat(group.get(1).isBarred(1, 2)).isTrue();
-    }
 }

@@ -6,7 +6,6 @@ import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
-import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
@@ -73,21 +72,17 @@ final class ScriptedGroup {
 
     /** Starts or restarts the members, and lets them meet. */
     void start(int... processes) {
-        startOnWire(Wire.LATEST, processes);
-    }
-
-    void startOnWire(int version, int... processes) {
-        open(version, processes);
+        open(processes);
         run(20);
     }
 
     /** Starts the members, and runs no turn. */
-    void open(int version, int... processes) {
+    void open(int... processes) {
         for (int p : processes) {
             NodeSettings settings =
                     new NodeSettings(p, false, policy, mostInstances, results, 1 << 20, 1 << 15, joining, sharesInputs);
-            NodeMachine<?> machine = new NodeMachine<>(
-                    blueprint.speaking(version), settings, new LossAcceptingDisk(disks[p]), random, ports(p), null);
+            NodeMachine<?> machine =
+                    new NodeMachine<>(blueprint, settings, new LossAcceptingDisk(disks[p]), random, ports(p), null);
             machine.start();
             up.put(p, machine);
             due[p] = now;

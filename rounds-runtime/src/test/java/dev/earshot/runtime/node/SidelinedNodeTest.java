@@ -94,18 +94,18 @@ class SidelinedNodeTest {
         });
     }
 
-    private void start(RoundPolicy ofFirst, int wireOfFirst) {
+    private void start(RoundPolicy ofFirst) {
         group.blueprint = new GroupDefinition<>("test", 3, 2, decidingInAnyPhase(), Integer.class, false);
         group.mostInstances = 64;
         group.policy = ofFirst;
-        group.open(wireOfFirst, 0);
+        group.open(0);
         group.policy = with;
         group.start(1, 2);
     }
 
     @Test
     void a_distant_coordinator_is_sidelined_until_it_is_near_again() {
-        start(with, 5);
+        start(with);
         moveAway(0);
 
         assertThat(load(5)).isLessThan(20);
@@ -121,19 +121,8 @@ class SidelinedNodeTest {
     }
 
     @Test
-    void a_member_of_wire_4_is_sent_no_report_and_is_not_taken_for_late() {
-        start(without, 4);
-        moveAway(0);
-
-        assertThat(load(5)).isBetween(300, 1_000);
-        assertThat(hintsOf(1)).containsOnly("-");
-        assertThat(reportsTo(0)).isZero();
-        assertThat(reportsTo(1)).isPositive();
-    }
-
-    @Test
     void nor_is_one_that_has_not_switched_the_rule_on() {
-        start(without, 5);
+        start(without);
         moveAway(0);
 
         assertThat(load(5)).isBetween(300, 1_000);
@@ -143,7 +132,7 @@ class SidelinedNodeTest {
 
     @Test
     void a_member_that_restarts_without_the_rule_in_a_quiet_hour_counts_again() {
-        start(with, 5);
+        start(with);
         moveAway(0);
         load(5);
         moveAway();
@@ -158,7 +147,7 @@ class SidelinedNodeTest {
 
     @Test
     void a_member_warns_if_the_rule_does_not_apply() {
-        start(Policies.withRules(without, "0.7 + sideline"), 5);
+        start(Policies.withRules(without, "0.8 - flow-control + sideline"));
 
         assertThat(group.notices)
                 .filteredOn(it -> it.contains("sidelines nobody"))
@@ -189,7 +178,7 @@ class SidelinedNodeTest {
 
     @Test
     void a_quick_group_sends_no_report() {
-        start(with, 5);
+        start(with);
 
         assertThat(load(3)).isLessThan(20);
         assertThat(reportsTo(0) + reportsTo(1) + reportsTo(2)).isZero();

@@ -128,20 +128,4 @@ class WentBackTest {
         assertThat(group.refusals).isEmpty();
         assertThat(group.decide(21, 8)).containsExactly(8, 8, 8);
     }
-
-    @Test
-    void members_move_to_wire_2_one_at_a_time_and_cannot_go_back_with_an_old_copy() {
-        group.startOnWire(1, 0, 1, 2);
-        byte[] old = group.backup(0);
-        for (int p = 0; p < 3; p++) {
-            group.start(p);
-            assertThat(group.decide(p + 1, 7)).containsExactly(7, 7, 7);
-        }
-        assertThat(group.sent.get(group.sent.size() - 1).frame()).startsWith(2);
-
-        group.restore(0, old);
-        group.startOnWire(1, 0);
-
-        assertThat(group.refusals).containsOnlyKeys(0);
-    }
 }

@@ -85,7 +85,8 @@ class MajorityPaceTest {
 
     /** Round 6 has begun at time 0, with a timeout of 800. The others are in round 5. */
     private TimedFallback timedRound() {
-        ProgressRules rules = new ProgressRules(5, ProgressRules.Timing.AS_FALLBACK, RuleSet.RELEASE_0_7, false, 0);
+        ProgressRules rules =
+                new ProgressRules(5, ProgressRules.Timing.AS_FALLBACK, RuleSet.RELEASE_0_8, false, 0, false);
         TimedFallback timed =
                 new TimedFallback(rules, BLOCKS, others, 0, 0, new SilenceDetector(5, 10_000, PidSet.empty(), 0), null);
         Arrays.fill(reached, 1, 5, 5);

@@ -13,6 +13,8 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RuleSetTest {
     private static String words(String text) {
@@ -24,22 +26,36 @@ class RuleSetTest {
 
     @Test
     void the_rows_that_stored_studies_name_never_change() {
-        assertThat(words("0.5")).isEqualTo("telling quiet");
-        assertThat(words("0.6"))
-                .isEqualTo(
-                        "telling quiet fallback early-telling synchronous-rounds liar-quorums retention unlearned-waits");
-        assertThat(words("0.7"))
-                .isEqualTo(words("0.6") + " timed-at-once late-repeats grace majority-pace memory window");
-        assertThat(words("0.8")).isEqualTo(words("0.7").replace("window", "flow-control finish-phase"));
+        assertThat(words("0.8")).isEqualTo("telling quiet fallback early-telling majority-pace memory flow-control");
         assertThat(words("default@0.10")).isEqualTo(words("0.8") + " sideline");
-        assertThat(words("plain")).isEqualTo("synchronous-rounds liar-quorums retention unlearned-waits");
+        assertThat(words("plain")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.5, 'the rules 0.5 were removed in 0.10.0; use default', default",
+        "0.7 - window - memory, the rules 0.7 were removed, default - memory",
+        "0.8 + window, 'leave it out, since flow-control replaces it', 0.8",
+        "plain + telling - grace, the rule grace is always on, plain + telling"
+    })
+    void removed_rules_are_refused_with_their_replacement_unless_they_are_stored(
+            String text, String advice, String stored) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RuleSet.parse(text))
+                .withMessageContaining(advice);
+        assertThat(RuleSet.parseStored(text).text()).isEqualTo(stored);
+    }
+
+    @Test
+    void a_switch_that_asks_for_what_always_holds_changes_nothing() {
+        assertThat(RuleSet.parse("plain + quiet + finish-phase - window")).isEqualTo(RuleSet.PLAIN.with(QUIET));
     }
 
     @Test
     void single_rules_are_switched_from_left_to_right() {
-        assertThat(RuleSet.parse("0.6 - early-telling -quiet"))
-                .isEqualTo(RuleSet.RELEASE_0_6.without(EARLY_TELLING, QUIET));
-        assertThat(RuleSet.parse("0.5+fallback - quiet + quiet")).isEqualTo(RuleSet.RELEASE_0_5.with(FALLBACK));
+        assertThat(RuleSet.parse("0.8 - early-telling -quiet"))
+                .isEqualTo(RuleSet.RELEASE_0_8.without(EARLY_TELLING, QUIET));
+        assertThat(RuleSet.parse("plain+fallback - quiet + quiet")).isEqualTo(RuleSet.PLAIN.with(FALLBACK, QUIET));
     }
 
     @Test
@@ -65,18 +81,18 @@ class RuleSetTest {
                 .isThrownBy(() -> RuleSet.parse("0.4"))
                 .withMessage("'0.4' is not understood");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RuleSet.parse("0.6 quiet"))
+                .isThrownBy(() -> RuleSet.parse("0.8 quiet"))
                 .withMessage("'quiet' is not + or - and a rule");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RuleSet.parse("0.6 - fall"))
+                .isThrownBy(() -> RuleSet.parse("0.8 - fall"))
                 .withMessageStartingWith("there is no rule 'fall' among telling, quiet, fallback, ");
     }
 
     @Test
-    void the_rules_travel_with_the_timeouts_also_under_a_synchroniser() {
-        RoundPolicy plain = RoundPolicy.of(RuleSet.PLAIN.over(TimeoutPolicy.never()));
+    void a_policy_keeps_its_rules_under_a_synchroniser_and_with_other_timeouts() {
+        RoundPolicy plain = RuleSet.PLAIN.over(RoundPolicy.of(TimeoutPolicy.never()));
 
-        assertThat(RuleSet.of(plain)).isEqualTo(RuleSet.PLAIN);
+        assertThat(RuleSet.of(plain.withTimeouts(TimeoutPolicy.never()))).isEqualTo(RuleSet.PLAIN);
         assertThat(RuleSet.of(plain.withSynchroniser(process -> Synchroniser.broadcast())))
                 .isEqualTo(RuleSet.PLAIN);
         assertThat(RuleSet.of(RoundPolicy.of(TimeoutPolicy.never()))).isEqualTo(RuleSet.DEFAULT);
@@ -85,9 +101,9 @@ class RuleSetTest {
     @Test
     void other_rules_replace_those_of_a_policy() {
         RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.never());
-        RoundPolicy other = Policies.withRules(policy, "0.7 - window");
+        RoundPolicy other = Policies.withRules(policy, "0.8 - memory");
 
-        assertThat(RuleSet.of(other)).isEqualTo(RuleSet.RELEASE_0_7.without(RuntimeRule.WINDOW));
+        assertThat(RuleSet.of(other)).isEqualTo(RuleSet.RELEASE_0_8.without(RuntimeRule.MEMORY));
         assertThat(Policies.withRules(other, RuleSet.DEFAULT.row())).isEqualTo(policy);
     }
 }

@@ -14,8 +14,6 @@ import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.runtime.policy.TimeoutPolicy;
-import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
@@ -99,11 +97,9 @@ class SimulatedConformanceTest {
         return episodes;
     }
 
-    private UnaryOperator<TimeoutPolicy> rules = UnaryOperator.identity();
-
     private <P extends RoundProcess<?, ?>> Simulation<P> simulation(
             Protocol<P> protocol, DrawnNetwork network, int n, long seed) {
-        RoundPolicy policy = RoundPolicy.of(rules.apply(Policies.timeout(TIMEOUTS.get((int) (seed % TIMEOUTS.size())))))
+        RoundPolicy policy = RoundPolicy.of(Policies.timeout(TIMEOUTS.get((int) (seed % TIMEOUTS.size()))))
                 .withClosing(CLOSINGS.get((int) (seed % CLOSINGS.size())))
                 .withCatchUp(CATCH_UPS.get((int) (seed / 7 % CATCH_UPS.size())))
                 .acknowledgingSynchrony();
@@ -243,22 +239,6 @@ class SimulatedConformanceTest {
                 4:- - - - messages 143 late 47
                 5:false@22016700 false@22016700 false@22016700 false@22016700 messages 144 late 30
                 b3eea4c5e6874af8fde791f4c915a698dae85550e8119d5125c88cb046cc1e85""");
-    }
-
-    /** Release 0.5.0 gave this text, and it never changes. */
-    @Tag("medium")
-    @Test
-    void the_former_rules_give_the_runs_of_their_release() throws NoSuchAlgorithmException {
-        rules = RuleSet.RELEASE_0_5::over;
-
-        assertThat(fingerprint()).isEqualTo("""
-                0:false@128217351 false@129667076 false@134279735 false@129417713 messages 268 late 94
-                1:- false@44962165 false@39564734 false@65201066 messages 256 late 15
-                2:false@243652992 false@259128417 false@221345064 false@229856954 messages 357 late 36
-                3:true@244323970 true@408940264 true@167323970 true@165437082 messages 232 late 80
-                4:- - - - messages 143 late 47
-                5:false@22016700 false@22016700 false@22016700 false@22016700 messages 144 late 30
-                abb3267c126452fd3419fea712fe713c057b3337ed9cdb022020ece162e9baf0""");
     }
 
     @Test

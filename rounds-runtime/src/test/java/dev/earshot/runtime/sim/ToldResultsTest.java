@@ -237,7 +237,8 @@ class ToldResultsTest {
 
     @Test
     void among_f_lasting_liars_it_takes_f_plus_one_equal_words_under_any_rules() {
-        for (RoundPolicy policy : List.of(POLICY, POLICY.withTimeouts(RuleSet.RELEASE_0_5.over(POLICY.timeouts())))) {
+        for (RoundPolicy policy :
+                List.of(POLICY, RuleSet.parse("plain + telling").over(POLICY))) {
             assertThat(taken(ONE_LIAR, policy, false)).isEmpty();
             assertThat(taken(ONE_LIAR, policy, false, true)).isEmpty();
             assertThat(taken(ONE_LIAR, policy, false, true, true)).contains(true);

@@ -21,7 +21,7 @@ class BarCollectorTest {
 
     @Test
     void a_page_for_another_incarnation_or_out_of_turn_is_ignored() {
-        collector.demand(1, InstanceSet.upTo(9), true);
+        collector.demand(1, InstanceSet.upTo(9));
 
         collector.receive(1, page(13, 0, 0, 3));
         collector.receive(1, page(INCARNATION, 1, 0, 5));
@@ -33,7 +33,7 @@ class BarCollectorTest {
 
     @Test
     void what_a_peer_has_heard_of_since_its_demand_is_not_barred() {
-        collector.demand(1, InstanceSet.upTo(9), true);
+        collector.demand(1, InstanceSet.upTo(9));
 
         collector.receive(1, page(INCARNATION, 0, 1, 3));
         collector.receive(1, page(INCARNATION, 1, 0, 10));
@@ -43,16 +43,15 @@ class BarCollectorTest {
     }
 
     @Test
-    void the_demand_of_a_peer_that_is_replaced_or_downgraded_amid_its_pages_is_barred_whole() {
-        collector.demand(1, InstanceSet.upTo(9), true);
-        collector.demand(2, InstanceSet.exact(20, 29), true);
+    void the_demand_of_a_peer_that_is_replaced_amid_its_pages_is_barred_whole() {
+        collector.demand(1, InstanceSet.upTo(9));
         collector.receive(1, page(INCARNATION, 0, 1, 3));
 
-        collector.demand(1, InstanceSet.exact(), true);
-        collector.demand(2, InstanceSet.exact(20, 29), false);
+        collector.demand(1, InstanceSet.exact());
+        collector.receive(1, page(INCARNATION, 0, 0, 30));
 
         assertThat(collector.isComplete()).isTrue();
-        assertThat(bar.of(7)).hasToString("up to 9, 20 to 29");
+        assertThat(bar.of(7)).hasToString("up to 9");
     }
 
     @Test
@@ -64,7 +63,7 @@ class BarCollectorTest {
                 histories.started(group, 2 * i, 2 * i);
             }
         }
-        collector.demand(1, histories.heard(), true);
+        collector.demand(1, histories.heard());
         List<BarMessage> requests = new ArrayList<>();
 
         while (!collector.isComplete()) {

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
@@ -23,7 +24,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of each released version of the wire are read with their meaning, and written again as they were. */
+/** The frozen parts of the wire are read with their meaning, and written again as they were. Each is in the file of the version that brought it. */
 @NullMarked
 class FrozenWireTest {
     private static final String TEXT = "'votes' (n=3, groups=2, ToyLastVoting<String>, fingerprint 0123456789abcdef)";
@@ -95,18 +96,21 @@ class FrozenWireTest {
 
     @Test
     void messages_inputs_and_heartbeats() throws IOException {
-        for (int version = 1; version <= 2; version++) {
-            List<String> seen = new ArrayList<>();
-            for (Frame.Part part : parts(version, "messages")) {
-                if (part instanceof Frame.Messages it) {
-                    it.batch().look((instance, round, delay) -> seen.add(it.group() + "/" + instance + "/" + round));
-                }
+        List<String> seen = new ArrayList<>();
+        for (Frame.Part part : parts(2, "messages")) {
+            if (part instanceof Frame.Messages it) {
+                it.batch().look((instance, round, delay) -> seen.add(it.group() + "/" + instance + "/" + round));
             }
-
-            assertThat(seen).containsExactly("1/300/0", "1/300/1", "1/300/3");
-            assertThat(parts(version, "messages")).endsWith(INPUT);
         }
+
+        assertThat(seen).containsExactly("1/300/0", "1/300/1", "1/300/3");
+        assertThat(parts(2, "messages")).endsWith(INPUT);
         assertThat(parts(2, "heartbeat")).containsExactly(STAMP);
+    }
+
+    @Test
+    void messages_of_version_1_are_refused_with_what_to_do() {
+        assertThatThrownBy(() -> parts(1, "messages")).hasMessageEndingWith("upgrade all members to 0.9.0 first");
     }
 
     @Test
@@ -140,18 +144,18 @@ class FrozenWireTest {
     }
 
     @Test
-    void messages_with_a_report() throws IOException {
-        Frame.Messages messages = (Frame.Messages) parts(4, "timed").get(1);
+    void messages_with_a_report_whose_list_of_begun_instances_is_skipped() throws IOException {
+        Frame.Messages messages = (Frame.Messages)
+                WIRE.read(frozen(4, "timed"), (from, token) -> true).parts().get(1);
         ByteWriter out = new ByteWriter();
         BatchCodec.writeReport(messages.batch(), out);
         ByteReader report = new ByteReader(out.take());
 
         assertThat(messages.batch().instance(0)).isEqualTo(300);
         assertThat(List.of(report.readNumber(), report.readNumber())).containsExactly(1_000L, Long.MIN_VALUE);
-        assertThat(report.readByte()).as("its sender is bounded").isOne();
-        assertThat(List.of(report.readNumber(), report.readNumber(), report.readNumber()))
-                .as("two instances have begun, 301 and the next")
-                .containsExactly(2L, 301L, 1L);
+        assertThat(List.of((long) report.readByte(), report.readNumber()))
+                .as("no bound, and no list")
+                .containsOnly(0L);
     }
 
     @Test
@@ -164,12 +168,6 @@ class FrozenWireTest {
         assertThat(messages.batch().instance(0)).isEqualTo(300);
         assertThat(List.of(lateness.readNumber(), lateness.readNumber())).containsExactly(1_000L, 2L);
         assertThat(Codec.of(PidSet.class).read(lateness)).isEqualTo(PidSet.of(Pid.of(0), Pid.of(2)));
-
-        BatchCodec.dropLateness(messages.batch());
-
-        assertThat(messages.batch().size())
-                .as("its entry only carried the report")
-                .isZero();
     }
 
     @Test
@@ -227,9 +225,8 @@ class FrozenWireTest {
         assertThat(first.peers().get(1))
                 .isEqualTo(new AdmissionState.Peer(
                         13, InstanceSet.upTo(500), List.of(11L), JournalSyncMark.NONE, 0, true));
-        assertThat(first.bytes(false)).isEqualTo(frozen(1, "admission"));
         assertThat(AdmissionState.read(frozen(2, "admission"))).isEqualTo(second);
-        assertThat(second.bytes(true))
+        assertThat(second.bytes())
                 .isEqualTo(ByteBuffer.allocate(frozen(2, "admission").length + 2)
                         .put(frozen(2, "admission"))
                         .put(new byte[] {0, 1})

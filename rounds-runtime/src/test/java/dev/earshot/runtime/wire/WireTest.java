@@ -9,7 +9,6 @@ import dev.earshot.runtime.codec.Bytes;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
@@ -72,13 +71,11 @@ class WireTest {
                 0,
                 transport -> (to, batch) -> {
                     frames.add(frame(List.of(new SenderJournalPosition(-5, 70), new Frame.Messages(1, batch))));
-                    BatchCodec.dropReport(batch);
-                    frames.add(frame(List.of(new Frame.Messages(1, batch))));
+
                     transport.deliver(to, batch);
                 });
         Episode.start(run, PROTOCOL, 1, List.of(VALUE, VALUE, VALUE));
         run.settle();
-        frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
         JournalSyncMark mark = new JournalSyncMark(2, -5, 70);
         frames.add(frame(List.of(new SenderJournalPosition(-5, 70), wire.input(0, 0, 5, VALUE))));
@@ -112,8 +109,9 @@ class WireTest {
         assertThat(frames())
                 .hasSizeGreaterThan(8)
                 .allSatisfy(bytes -> assertThat(frame(read(bytes).parts())).isEqualTo(bytes));
-        assertThat(read(frame(List.of(wire.input(2, 1, 5, VALUE)))).parts())
-                .containsExactly(new Frame.Input(2, 1, 5, VALUE));
+        assertThat(read(frame(List.of(new SenderJournalPosition(-5, 70), wire.input(2, 1, 5, VALUE))))
+                        .parts())
+                .endsWith(new Frame.Input(2, 1, 5, VALUE));
     }
 
     @Tag("medium")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Where messages cost time, the backlog that a loaded group is left with. {@code -Dseeds.first} chooses other networks
- * for the comparison with the rules of 0.7.
+ * for the comparison with a runtime without flow control.
  */
 @NullMarked
 class BacklogTest {
@@ -42,7 +42,7 @@ class BacklogTest {
             int cost = among(random, 5, 10, 20);
             String compute = "compute: " + cost + "ms";
             double capacity =
-                    LoadedGroup.capacity(Schedules.setting(algorithm, n, "delay: 1ms", compute, "rules: 0.7"));
+                    LoadedGroup.capacity(Schedules.setting(algorithm, n, "delay: 1ms", compute, "rules: 0.8"));
 
             List<String> lines = new ArrayList<>(List.of("delay: " + delay(random)));
             String odd = "p" + random.nextInt(n);
@@ -102,7 +102,7 @@ class BacklogTest {
 
     @Tag("heavy")
     @Test
-    void on_random_networks_far_more_groups_recover_than_under_the_window() {
+    void on_random_networks_far_more_groups_recover_than_without_flow_control() {
         int count = 300;
         long first = Long.getLong("seeds.first", 0);
         int behind = 0;
@@ -112,7 +112,7 @@ class BacklogTest {
         for (long seed = first; seed < first + count; seed++) {
             Scenario scenario = Scenario.of(seed);
             double now = scenario.backlog("0.8").undecided();
-            double before = scenario.backlog("0.7").undecided();
+            double before = scenario.backlog("0.8 - flow-control").undecided();
             behind += now > LONG ? 1 : 0;
             behindBefore += before > LONG ? 1 : 0;
             better += isMuchLonger(before, now) ? 1 : 0;
@@ -121,7 +121,7 @@ class BacklogTest {
             }
         }
         System.out.printf(
-                "not recovered: %d, and %d under 0.7; much better: %d; much worse: %d, %s%n",
+                "not recovered: %d, and %d without flow control; much better: %d; much worse: %d, %s%n",
                 behind, behindBefore, better, worse.size(), worse);
 
         assertThat(behind).isLessThan(behindBefore * 2 / 3);

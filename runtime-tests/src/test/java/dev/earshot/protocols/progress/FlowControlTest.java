@@ -159,7 +159,6 @@ class FlowControlTest {
     @ParameterizedTest
     @ValueSource(strings = {"delay: 300ms", "delay: uniform(200ms, 400ms)", "crash: p0 + p1", "loss: 0.2"})
     void slow_instances_without_queues_are_no_reason_for_a_bound(String condition) {
-        assertThat(mostOpen(8, condition, "rules: 0.7")).isEqualTo(mostOpen(8, condition, "rules: 0.7 - window"));
         assertThat(mostOpen(8, condition, "rules: 0.8"))
                 .isLessThanOrEqualTo(mostOpen(8, condition, "rules: 0.8 - flow-control"));
     }
@@ -181,7 +180,7 @@ class FlowControlTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"0.8, compute: 4ms, 0.8", "0.8, bandwidth: 100/s, 0.5", "0.7, bandwidth: 100/s, 0.8"})
+    @CsvSource({"0.8, compute: 4ms, 0.8", "0.8, bandwidth: 100/s, 0.5"})
     void a_group_that_is_offered_too_much_keeps_most_of_its_capacity(String rules, String bottleneck, double share) {
         Setting setting = setting("LastVoting", 5, "delay: 1ms", bottleneck, "pause: p0@20s..22s", "rules: " + rules);
         double capacity = LoadedGroup.capacity(setting("LastVoting", 5, "delay: 1ms", bottleneck, "rules: " + rules));

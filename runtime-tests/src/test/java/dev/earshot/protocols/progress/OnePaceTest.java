@@ -65,7 +65,8 @@ class OnePaceTest {
 
         assertThat(secondsOfFour(run("LastVoting", 5, "0.8", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
                 .isLessThanOrEqualTo(2 * crashed);
-        assertThat(secondsOfFour(run("LastVoting", 5, "0.6", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
+        assertThat(secondsOfFour(run(
+                        "LastVoting", 5, "0.8 - majority-pace", "delay: 400ms", "journal: 0ms", quirk, "limit: 15s")))
                 .isInfinite();
     }
 
@@ -139,7 +140,6 @@ class OnePaceTest {
         String[] lines = {"delay: 1ms", "crash: p1 + p3@0ms..20s", "journal: 1ms", "limit: 20400ms"};
 
         assertThat(run("OneThirdRule", 4, "0.8", lines).isDecided()).isTrue();
-        assertThat(run("OneThirdRule", 4, "0.8 - grace", lines).isDecided()).isFalse();
     }
 
     @Test
@@ -167,23 +167,11 @@ class OnePaceTest {
     @ParameterizedTest
     @ValueSource(ints = {17, 33})
     void a_large_group_on_a_slow_network_needs_little_more_than_quick_rounds_alone(int n) {
-        SingleInstance<?> quick = run("LastVoting", n, "0.5", "delay: 900ms");
+        SingleInstance<?> quick = run("LastVoting", n, "plain + telling + quiet", "delay: 900ms");
         SingleInstance<?> timed = run("LastVoting", n, "0.8", "delay: 900ms");
 
         assertThat(timed.last()).isBetween(0L, quick.last() * 3 / 2);
         assertThat(timed.messages()).isLessThan(quick.messages() * 3 / 2);
-    }
-
-    @Tag("medium")
-    @Test
-    void that_takes_timed_rounds_at_once_and_late_repeats() {
-        SingleInstance<?> quick = run("LastVoting", 17, "0.5", "delay: 900ms");
-
-        assertThat(run("LastVoting", 17, "0.8 - timed-at-once", "delay: 900ms", "limit: 14s")
-                        .isDecided())
-                .isFalse();
-        assertThat(run("LastVoting", 17, "0.8 - late-repeats", "delay: 900ms").messages())
-                .isGreaterThan(quick.messages() * 3 / 2);
     }
 
     /** The mean seconds and messages of ten instances after the first. */
@@ -239,7 +227,6 @@ class OnePaceTest {
         String[] lines = {"partition: p0 p1 | p2 p3@0s..20s", "crash: p0@20s", "limit: 22500ms"};
 
         assertThat(run("OneThirdRule", 5, "0.8", lines).isDecided()).isTrue();
-        assertThat(run("OneThirdRule", 5, "0.8 - grace", lines).isDecided()).isFalse();
     }
 
     @Tag("heavy")
@@ -267,12 +254,13 @@ class OnePaceTest {
     @Tag("medium")
     @ParameterizedTest
     @CsvSource({"LastVoting, 1", "LastVoting, 3", "OneThirdRule, 2", "OneThirdRule, 4"})
-    void no_searched_schedule_stalls_a_group_in_which_some_members_have_the_rules_of_0_6(
-            String algorithm, int upgraded) {
+    void no_searched_schedule_stalls_a_group_in_which_some_members_have_fewer_rules(String algorithm, int upgraded) {
         Protocol<?> protocol = setting(algorithm, 5).protocol();
         List<Object> inputs = protocol.someInputs(5);
         List<RuleSet> rules = IntStream.range(0, 5)
-                .mapToObj(p -> p < upgraded ? RuleSet.RELEASE_0_8 : RuleSet.RELEASE_0_6)
+                .mapToObj(p -> p < upgraded
+                        ? RuleSet.RELEASE_0_8
+                        : RuleSet.parse("0.8 - majority-pace - memory - flow-control"))
                 .toList();
         FaultScheduleSpace schedules = new FaultScheduleSpace(
                 protocol,

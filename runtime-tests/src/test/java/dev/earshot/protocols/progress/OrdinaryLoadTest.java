@@ -76,11 +76,11 @@ class OrdinaryLoadTest {
 
     @ParameterizedTest
     @CsvSource({"LastVoting", "Paxos", "OneThirdRule", "ChandraToueg"})
-    void every_mix_of_0_7_and_0_8_decides_its_backlog_after_an_outage(String algorithm) {
+    void every_mix_of_0_8_and_the_default_decides_its_backlog_after_an_outage(String algorithm) {
         for (int upgraded = 1; upgraded < 15; upgraded++) {
             PidSet newer = PidSet.ofBits(upgraded);
             List<RuleSet> rules = IntStream.range(0, 4)
-                    .mapToObj(p -> newer.contains(p) ? RuleSet.RELEASE_0_8 : RuleSet.RELEASE_0_7)
+                    .mapToObj(p -> newer.contains(p) ? RuleSet.DEFAULT : RuleSet.RELEASE_0_8)
                     .toList();
             SeparateMembers<?> group = new SeparateMembers<>(
                     setting(algorithm, 4).protocol(),

@@ -12,7 +12,6 @@ import dev.earshot.protocols.progress.ChairedVote.Quorum;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ class ProgressLinesTest {
     private static String lineOf(Design design) {
         Report report = ToyBudget.verifier().verify(design.protocol());
         assertThat(report.exitCode()).as("%s", design).isZero();
-        return ClaimAccounting.liveness(report).get(0).text();
+        return report.details().liveness().get(0).text();
     }
 
     private static List<List<String>> misses(Design design, String line, int n) {

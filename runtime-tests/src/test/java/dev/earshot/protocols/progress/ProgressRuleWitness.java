@@ -53,6 +53,20 @@ public enum ProgressRuleWitness {
             "partition: cut(p1 -> all)@0ms..3000s",
             "crash: p1@0ms..7s",
             "journal: 1ms"),
+    BACKOFF_WITHOUT_TIMEOUTS(
+            "OneThirdRule",
+            4,
+            12,
+            "close: first(2)",
+            "timeout: backoff(100ms, 1.1, 10s)",
+            "delay: 10ms + p0 p1 <-> p2 p3 1s"),
+    HEARD_AGAIN_AFTER_AN_OUTAGE(
+            "LastVoting",
+            5,
+            22,
+            "close: first(2)",
+            "partition: p0 p1 | p2 p3 | p4@0ms..20s",
+            "delay: 1ms + p0 p1 <-> p2 p3 30ms"),
     DEAD_COORDINATORS_AFTER_AN_OUTAGE(
             "LastVoting",
             5,
@@ -62,6 +76,9 @@ public enum ProgressRuleWitness {
             "pause: p2@0ms..422ms",
             "delay: 1ms + p2 -> p3 40ms + p3 -> p2 33ms + p4 -> p3 40ms",
             "partition: cut(p2 p4 -> p2 p3)@107ms..95078ms");
+
+    /** Without the rules for load, which could stand in for a missing one. */
+    static final String RULES = "plain + fallback + telling + early-telling + quiet";
 
     private final String algorithm;
     private final int n;
@@ -77,7 +94,7 @@ public enum ProgressRuleWitness {
 
     /** Whether every live process has a result in time, and no claim or assumption was broken. */
     public static boolean passes(String name) {
-        return valueOf(name).passesUnder("0.6");
+        return valueOf(name).passesUnder(RULES);
     }
 
     /** The same under other rules than those for which the run was found. */

@@ -144,7 +144,7 @@ class PromiseTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"0.6, 2s", "0.8, 'elastic(100ms, 2, 2s)'"})
+    @CsvSource({"0.8, 2s", "0.8, 'elastic(100ms, 2, 2s)'"})
     void it_is_kept_with_delays_of_nearly_half_the_timeout(String rules, String timeout) {
         check(3, 960, 40, timeout, rules);
     }
@@ -164,8 +164,7 @@ class PromiseTest {
                 "4|960|chen(10, 1ms, 2s)"
             })
     void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
-        check(n, boundMillis, 400, timeout, "0.6");
-        check(n, boundMillis, 200, timeout, "0.8");
+        check(n, boundMillis, 400, timeout, "0.8");
     }
 
     @Tag("heavy")
@@ -185,7 +184,13 @@ class PromiseTest {
     @Tag("heavy")
     @Test
     void a_backoff_that_decays_gives_it_up_as_the_manual_says() {
-        assertThat(search(4, 960, 400, "timeout: backoff(100ms, 2, 2s, 0.5)", "rules: 0.6", "limit: 600s")
+        assertThat(search(
+                                4,
+                                960,
+                                400,
+                                "timeout: backoff(100ms, 2, 2s, 0.5)",
+                                "rules: 0.8 - memory - flow-control",
+                                "limit: 600s")
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);
@@ -193,8 +198,8 @@ class PromiseTest {
 
     @Tag("medium")
     @Test
-    void the_former_rules_do_not_keep_it() {
-        assertThat(search(3, 960, 40, "timeout: 2s", "rules: 0.5", "limit: 20s")
+    void it_is_not_kept_without_the_fallback() {
+        assertThat(search(3, 960, 40, "timeout: 2s", "rules: 0.8 - fallback", "limit: 20s")
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);

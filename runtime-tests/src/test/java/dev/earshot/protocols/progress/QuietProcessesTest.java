@@ -8,7 +8,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.SimulatedRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Without faults, nobody waits for a process that has gone quiet. */
 class QuietProcessesTest {
@@ -23,16 +23,8 @@ class QuietProcessesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.8 - finish-phase", "0.7"})
-    void without_the_rule_it_waits_for_a_timeout(String rules) {
-        assertThat(run("TwoPhaseCommit", rules).get(Metric.LATENCY_MEAN)).isEqualTo(110e6);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"LastVoting", "OneThirdRule", "Paxos", "OneStepPaxos", "BenOr"})
-    void processes_that_decide_together_send_no_more(String algorithm) {
-        assertThat(run(algorithm, "0.8").get(Metric.MESSAGES))
-                .isPositive()
-                .isEqualTo(run(algorithm, "0.8 - finish-phase").get(Metric.MESSAGES));
+    @CsvSource({"LastVoting, 16", "OneThirdRule, 20", "Paxos, 24", "OneStepPaxos, 20", "BenOr, 40"})
+    void processes_that_decide_together_send_only_the_rounds_up_to_their_decision(String algorithm, double messages) {
+        assertThat(run(algorithm, "0.8").get(Metric.MESSAGES)).isEqualTo(messages);
     }
 }

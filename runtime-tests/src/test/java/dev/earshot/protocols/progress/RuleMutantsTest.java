@@ -15,13 +15,10 @@ class RuleMutantsTest {
         return Stream.of(
                 Arguments.of("progress.ProgressState", "hasTakenTooLong", false, ProgressRuleWitness.TWO_SITES),
                 Arguments.of(
-                        "progress.TimedPhaseSchedule", "contains", false, ProgressRuleWitness.ROUNDS_CLOSE_TOO_EARLY),
+                        "progress.TimedPhaseSchedule", "contains", false, ProgressRuleWitness.BACKOFF_WITHOUT_TIMEOUTS),
                 Arguments.of("progress.TimedFallback", "isComplete", true, ProgressRuleWitness.TWO_SITES),
                 Arguments.of(
-                        "progress.TimedFallback",
-                        "isHopeful",
-                        false,
-                        ProgressRuleWitness.DEAD_COORDINATORS_AFTER_AN_OUTAGE),
+                        "progress.TimedFallback", "isHopeful", false, ProgressRuleWitness.HEARD_AGAIN_AFTER_AN_OUTAGE),
                 Arguments.of("progress.TimedFallback", "hasQuorum", true, ProgressRuleWitness.UNHEARD_AMONG_LIARS),
                 Arguments.of(
                         "progress.ProgressRules", "boundsLiars", false, ProgressRuleWitness.LIAR_WITH_A_FAST_CLOCK),

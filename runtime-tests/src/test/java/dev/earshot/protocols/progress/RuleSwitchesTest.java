@@ -27,14 +27,12 @@ class RuleSwitchesTest {
     @CsvSource({
         "fallback, TWO_SITES",
         "telling, DECIDED_PROCESSES_MUST_TELL",
-        "early-telling, DECIDED_PROCESSES_MUST_TELL",
-        "synchronous-rounds, SYNCHRONOUS_WITH_A_SLOW_LINK",
-        "liar-quorums, LIAR_WITH_A_FAST_CLOCK",
-        "retention, RESTART_DURING_AN_OUTAGE"
+        "early-telling, DECIDED_PROCESSES_MUST_TELL"
     })
     void a_run_that_needs_a_rule_fails_without_it(String rule, ProgressRuleWitness witness) {
-        assertThat(witness.passesUnder("0.6")).isTrue();
-        assertThat(witness.passesUnder("0.6 - " + rule)).isFalse();
+        assertThat(witness.passesUnder(ProgressRuleWitness.RULES)).isTrue();
+        assertThat(witness.passesUnder(ProgressRuleWitness.RULES + " - " + rule))
+                .isFalse();
     }
 
     @Test
@@ -49,15 +47,15 @@ class RuleSwitchesTest {
 
     @Test
     void in_plain_rounds_a_laggard_computes_its_own_result() {
-        assertThat(withALaggard("0.6").result(2).orElseThrow().learnedFrom()).isNotNegative();
+        assertThat(withALaggard("0.8").result(2).orElseThrow().learnedFrom()).isNotNegative();
         assertThat(withALaggard("plain").result(2).orElseThrow().round()).isNotNegative();
         assertThat(withALaggard("plain").help()).isEmpty();
     }
 
     @Test
     void processes_that_do_not_go_quiet_keep_closing_rounds() {
-        assertThat(roundsUntilAHeal("0.6 - telling")).isEqualTo(4);
-        assertThat(roundsUntilAHeal("0.6 - telling - quiet")).isGreaterThan(8);
+        assertThat(roundsUntilAHeal("0.8 - telling")).isEqualTo(4);
+        assertThat(roundsUntilAHeal("0.8 - telling - quiet")).isGreaterThan(8);
     }
 
     private static int roundsUntilAHeal(String rules) {

@@ -38,7 +38,7 @@ final class SeparateMembers<P extends RoundProcess<?, ?>> implements Instance<P>
     SeparateMembers(Protocol<P> protocol, List<RuleSet> rules, Network network) {
         for (int p = 0; p < rules.size(); p++) {
             int from = p;
-            RoundPolicy policy = RoundPolicy.of(rules.get(p).over(Policies.timeout(Policies.defaultTimeout())));
+            RoundPolicy policy = rules.get(p).over(RoundPolicy.of(Policies.timeout(Policies.defaultTimeout())));
             ProcessContext<P> context = ProcessContext.of(protocol, rules.size(), Pid.of(p), policy);
             members.add(MemberMachine.builder(context, (to, batch) -> {
                         long delay = network.delay(from, to, now);

@@ -57,14 +57,15 @@ class TimeoutsUnderLoadTest {
 
     @Tag("medium")
     @Test
-    void the_default_recovers_from_overload_and_a_plain_backoff_without_the_window_does_not() {
+    void the_default_recovers_from_overload_and_a_plain_backoff_without_flow_control_does_not() {
         assertThat(afterAPause()).isLessThan(60);
         assertThat(afterAPause("timeout: elastic(50ms, 1.5, 2s)")).isLessThan(60);
-        assertThat(afterAPause("rules: 0.6")).isLessThan(60);
-        assertThat(afterAPause("timeout: backoff(100ms, 2, 2s)", "rules: 0.6")).isGreaterThan(1_000);
+        assertThat(afterAPause("rules: 0.8 - memory - flow-control")).isLessThan(60);
+        assertThat(afterAPause("timeout: backoff(100ms, 2, 2s)", "rules: 0.8 - memory - flow-control"))
+                .isGreaterThan(1_000);
     }
 
-    private static long withoutACoordinator(String timeout, String rule, String rules) {
+    private static long withoutACoordinator(String timeout, String rule) {
         return lateLatency(
                 setting(
                         "LastVoting",
@@ -73,7 +74,7 @@ class TimeoutsUnderLoadTest {
                         "crash: p0",
                         "timeout: " + timeout,
                         "catch-up: " + rule,
-                        "rules: " + rules),
+                        "rules: " + ProgressRuleWitness.RULES),
                 150,
                 2_000);
     }
@@ -93,17 +94,10 @@ class TimeoutsUnderLoadTest {
                 "chen(10, 1ms, 1s)"
             })
     void each_policy_decides_with_each_rule_for_catching_up_and_swift_costs_little(String timeout) {
-        long first = withoutACoordinator(timeout, "first", "0.6");
+        long first = withoutACoordinator(timeout, "first");
 
-        assertThat(withoutACoordinator(timeout, "swift", "0.6")).isLessThanOrEqualTo(first * 3 / 2);
-        assertThat(withoutACoordinator(timeout, "after(2)", "0.6")).isLessThan(2_000);
-        assertThat(withoutACoordinator(timeout, "never", "0.6")).isPositive();
-    }
-
-    @Tag("medium")
-    @Test
-    void the_former_rules_learn_the_wait_of_swift() {
-        assertThat(withoutACoordinator("adaptive(1ms, 1s)", "swift", "0.5"))
-                .isGreaterThan(2 * withoutACoordinator("adaptive(1ms, 1s)", "first", "0.5"));
+        assertThat(withoutACoordinator(timeout, "swift")).isLessThanOrEqualTo(first * 3 / 2);
+        assertThat(withoutACoordinator(timeout, "after(2)")).isLessThan(2_000);
+        assertThat(withoutACoordinator(timeout, "never")).isPositive();
     }
 }

@@ -104,7 +104,6 @@ class UnhelpedRunsTest {
             boolean noticesMatter =
                     lines.stream().anyMatch(line -> line.matches("(compute:|journal:|timeout: random).*"));
             return "plain" + (rules.has(RuntimeRule.QUIET) ? " + quiet" : "")
-                    + (rules.has(RuntimeRule.FINISH_PHASE) ? " + finish-phase" : "")
                     + (noticesMatter && rules.has(RuntimeRule.TELLING) ? " + telling + early-telling" : "");
         }
 
@@ -153,7 +152,7 @@ class UnhelpedRunsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"default", "default - quiet - telling", "0.8", "0.7"})
+    @ValueSource(strings = {"default", "default - quiet - telling", "0.8"})
     void so_do_many_also_under_other_rules(String rules) {
         assertThat(unexplained(rules, 700, UnhelpedRunsTest::isHelped)).isEmpty();
     }

@@ -23,14 +23,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The search with quirks and under load finds what the rules of 0.6 get wrong. */
+/** The search with quirks and under load finds what goes wrong without the rules for them. */
 @NullMarked
 class WiderSearchTest {
     @Tag("heavy")
     @ParameterizedTest
     @EnumSource
-    void each_kind_of_quirk_stalls_the_rules_of_0_6(Quirk.Kind kind) {
-        Found found = Schedules.searchWith(Set.of(kind), setting("LastVoting", 5, "rules: 0.6"), 400, 0, 100);
+    void each_kind_of_quirk_stalls_a_group_without_the_pace_of_a_majority(Quirk.Kind kind) {
+        Found found = Schedules.searchWith(
+                Set.of(kind),
+                setting("LastVoting", 5, "rules: 0.8 - majority-pace - memory - flow-control"),
+                400,
+                0,
+                100);
 
         assertThat(found.fate().kind()).isEqualTo(ScheduleOutcome.Kind.STALLED);
         assertThat(found.worst().quirks()).isNotEmpty().allMatch(it -> it.kind() == kind);
@@ -39,8 +44,8 @@ class WiderSearchTest {
 
     @Tag("heavy")
     @Test
-    void so_does_an_outage_under_load() {
-        Found found = Schedules.searchLoaded(setting("LastVoting", 5, "rules: 0.6"), 0, 20);
+    void an_outage_under_load_stalls_a_group_without_flow_control() {
+        Found found = Schedules.searchLoaded(setting("LastVoting", 5, "rules: 0.8 - memory - flow-control"), 0, 20);
 
         assertThat(found.fate().kind()).isEqualTo(ScheduleOutcome.Kind.STALLED);
         assertThat(found.worst().stableAt()).isPositive();
@@ -88,7 +93,8 @@ class WiderSearchTest {
 
     private static long firstTimeout(Setting setting, int process) {
         return setting.parameters()
-                .timeout()
+                .policy()
+                .timeouts()
                 .forProcess(ModelContext.alone(0, Pid.of(process), 3), 4)
                 .nanos(0, 0);
     }

@@ -111,12 +111,12 @@ class WorstScheduleTest {
 
     @Tag("medium")
     @Test
-    void the_former_rules_stall_and_the_shrunk_schedule_repeats_that_without_an_outage() {
-        Setting former = setting("OneThirdRule", 5, "rules: 0.5", "limit: 20s");
+    void rounds_without_the_fallback_stall_and_the_shrunk_schedule_repeats_that_without_an_outage() {
+        Setting quick = setting("OneThirdRule", 5, "rules: plain + telling + quiet", "limit: 20s");
 
-        Found found = search(former, 40, 0, 2_000);
+        Found found = search(quick, 40, 0, 2_000);
         FaultSchedule worst = found.worst();
-        SingleInstance<?> again = Schedules.run(Schedules.trial(former).setting(worst), worst.inputs());
+        SingleInstance<?> again = Schedules.run(Schedules.trial(quick).setting(worst), worst.inputs());
 
         assertThat(found.fate().kind()).isEqualTo(Kind.STALLED);
         assertThat(again.isDecided()).isFalse();
@@ -127,8 +127,8 @@ class WorstScheduleTest {
     }
 
     @Test
-    void the_former_rules_break_the_assumption_of_a_synchronous_algorithm() {
-        assertThat(search(setting("FloodMin", 3, "rules: 0.5"), 40, 0, 200)
+    void catching_up_with_the_first_breaks_the_assumption_of_a_synchronous_algorithm() {
+        assertThat(search(setting("FloodMin", 3, "catch-up: first"), 40, 0, 200)
                         .fate()
                         .kind())
                 .isEqualTo(Kind.BROKE_ASSUMPTION);

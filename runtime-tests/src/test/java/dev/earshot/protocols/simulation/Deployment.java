@@ -11,15 +11,14 @@ import java.util.Map;
 /**
  * The settings of a group that only some {@linkplain Story stories} vary.
  *
- * @param oldWire what members speak before their upgrade
  * @param sharing whether members share their inputs
  * @param keepsAll whether members have a folder, and keep all results
  */
-record Deployment(int oldWire, boolean sharing, Trust trust, boolean keepsAll) {
-    static final Deployment USUAL = new Deployment(1, false, Trust.ONE_WORD);
+record Deployment(boolean sharing, Trust trust, boolean keepsAll) {
+    static final Deployment USUAL = new Deployment(false, Trust.ONE_WORD);
 
-    Deployment(int oldWire, boolean sharing, Trust trust) {
-        this(oldWire, sharing, trust, false);
+    Deployment(boolean sharing, Trust trust) {
+        this(sharing, trust, false);
     }
 
     /** Whose word a member may take for a result. With the last two, the algorithm is OneThirdRule with other claims. */

@@ -25,7 +25,7 @@ final class EvictedResults {
     static World world(SeededRandom dice, Coverage coverage, Consumer<String> reader) {
         Algorithm algorithm = dice.among(List.of(Algorithm.LAST_VOTING, Algorithm.PAXOS));
         Scenario scenario = Script.scenario(dice, algorithm, dice.among(3, 3, 3, 4), Scenario.AMPLE, false);
-        return new World(dice, scenario, new Deployment(3, dice.oneIn(4), Deployment.Trust.ONE_WORD), coverage, reader);
+        return new World(dice, scenario, new Deployment(dice.oneIn(4), Deployment.Trust.ONE_WORD), coverage, reader);
     }
 
     EvictedResults(World world) {

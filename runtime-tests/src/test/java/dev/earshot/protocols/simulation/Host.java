@@ -5,10 +5,10 @@ import dev.earshot.protocols.simulation.Network.Packet;
 import dev.earshot.protocols.simulation.Violation.Check;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.member.ResultStore;
-import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberStatus;
@@ -91,10 +91,15 @@ final class Host implements NodePorts {
 
     void start(boolean first) {
         Scenario scenario = world.scenario;
+        if (!upgraded && world.dice.oneIn(3)) {
+            upgraded = true;
+            world.count(Path.UPGRADE);
+            say("has the default rules from now on");
+        }
         NodeSettings settings = new NodeSettings(
                 index,
                 first,
-                scenario.policy(),
+                upgraded ? scenario.policy() : RuleSet.RELEASE_0_8.over(scenario.policy()),
                 scenario.mostInstances(),
                 world.deployment.keepsAll() ? ResultStore.ALL : Scenario.RESULTS,
                 scenario.intakeBytes(),
@@ -107,16 +112,9 @@ final class Host implements NodePorts {
         pausedUntil = 0;
         world.count(first ? Path.FIRST_START : Path.START);
         say(first ? "starts with --first-start" : "starts");
-        if (!upgraded && world.dice.oneIn(3)) {
-            upgraded = true;
-            world.count(Path.UPGRADE);
-            say("speaks the latest wire from now on");
-        }
-        GroupDefinition<?> blueprint =
-                upgraded ? world.blueprint : world.blueprint.speaking(world.deployment.oldWire());
         guarded(() -> {
             machine = new NodeMachine<>(
-                    blueprint, settings, scenario.journals() ? disk : null, world.dice.split(), this, null);
+                    world.blueprint, settings, scenario.journals() ? disk : null, world.dice.split(), this, null);
             machine.start();
             isCompared = false;
             turn();

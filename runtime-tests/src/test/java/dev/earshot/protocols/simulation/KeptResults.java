@@ -30,7 +30,7 @@ final class KeptResults {
         Algorithm algorithm = dice.among(List.of(Algorithm.LAST_VOTING, Algorithm.PAXOS));
         Scenario scenario = Script.scenario(dice, algorithm, dice.among(3, 3, 3, 4), Scenario.AMPLE, false)
                 .storing(dice.oneIn(4) ? String.class : Integer.class, FILE_BYTES);
-        Deployment deployment = new Deployment(3, dice.oneIn(4), Deployment.Trust.ONE_WORD, true);
+        Deployment deployment = new Deployment(dice.oneIn(4), Deployment.Trust.ONE_WORD, true);
         return new World(dice, scenario, deployment, coverage, reader);
     }
 

@@ -38,8 +38,6 @@ enum PlantedMemberBug {
 
     // the exact bar
     PAGES_ARE_NOT_AWAITED("wire/BarCollector", "isComplete", returns(true), Check.FLOOR, Story.REPLACED_DISKS),
-    DEMAND_WITHOUT_PAGES_IS_DROPPED(
-            "wire/BarCollector", "barWhole", skipsCall("addEverywhere"), Check.FLOOR, Story.REPLACED_DISKS),
     BAR_IS_NOT_PASSED_ON("instances/InstanceHistory", "bar", skipsCall("heardOf"), Check.FLOOR, Story.REPLACED_DISKS),
     BAR_IS_NOT_STORED("journal/JournalState", "read", skipsStore("bar"), Check.PROGRESS, Story.REPLACED_DISKS),
     STORED_BAR_IS_EMPTY("wire/PeerAdmission", "<init>", skipsCall("addEverywhere"), Check.FLOOR, Story.REPLACED_DISKS),
@@ -116,9 +114,6 @@ enum PlantedMemberBug {
     // back-pressure
     THERE_IS_ALWAYS_ROOM("instances/OpenInstances", "hasRoom", returns(true), Check.MEMORY, Fault.OVERLOAD),
     FULL_AT_ONE_INSTANCE("instances/OpenInstances", "hasRoom", fieldGives("most", 1), Check.REPLIES, Fault.OVERLOAD),
-    THERE_IS_NO_RESERVE("instances/OpenInstances", "hasRoom", callGives("compare", 0), Check.PROGRESS, Fault.OVERLOAD),
-    FULL_RESERVE_NEVER_GIVES_WAY(
-            "instances/OpenInstances", "hasRoom", skipsCall("evictHighest"), Check.PROGRESS, Fault.OVERLOAD),
     DESERTED_INSTANCE_STAYS(
             "instances/OpenInstances",
             "hasRoom",

@@ -32,7 +32,7 @@ final class ReplacedDisks {
         Algorithm algorithm = trust == Trust.ONE_WORD ? Script.algorithm(dice) : Algorithm.ONE_THIRD_RULE;
         int n = trust == Trust.ONE_MAY_LIE ? 4 : dice.among(2, 3, 3, 3, 3, 4, 5);
         Scenario scenario = Script.scenario(dice, algorithm, n, Scenario.AMPLE, dice.oneIn(4));
-        return new World(dice, scenario, new Deployment(3, dice.oneIn(3), trust), coverage, reader);
+        return new World(dice, scenario, new Deployment(dice.oneIn(3), trust), coverage, reader);
     }
 
     ReplacedDisks(World world) {
@@ -57,10 +57,8 @@ final class ReplacedDisks {
         world.operator.restart(dice.among(world.hosts));
         script.heal();
         checkResults();
-        if (!world.scenario.upgrading()) {
-            script.decide(take(FREE), world.hosts);
-            checkNeighbours();
-        }
+        script.decide(take(FREE), world.hosts);
+        checkNeighbours();
     }
 
     private List<Name> take(int count) {

@@ -148,7 +148,7 @@ final class SafetyOracle {
         boolean wasRetained = history != null && history.told != 0;
         int lostBefore = lostJournals;
         return () -> {
-            if (wasRetained && lostJournals == lostBefore && !world.scenario.upgrading() && isLearnable(name)) {
+            if (wasRetained && lostJournals == lostBefore && isLearnable(name)) {
                 fail(Check.READS, "p" + member + " calls the result of " + name + " lost, which a member retains");
             }
         };
@@ -285,8 +285,7 @@ final class SafetyOracle {
 
     /** Whether a new incarnation can learn the instance's result from a peer that has told it. */
     boolean isLearnable(Name name) {
-        boolean isAsked = !world.scenario.upgrading() || (world.deployment.oldWire() >= 3 && name.group() == 0);
-        return isAsked && world.deployment.trust() == Deployment.Trust.ONE_WORD && !mayBeEvicted(name);
+        return world.deployment.trust() == Deployment.Trust.ONE_WORD && !mayBeEvicted(name);
     }
 
     private void checkRetention(int member) {
@@ -341,11 +340,10 @@ final class SafetyOracle {
         return history.since <= lastExhausted || history.hasGivenWay || mayBeBarred(name) || mayBeEvicted(name);
     }
 
-    /** On wire 1, a bar holds in all groups and for all lower numbers. */
     private boolean mayBeBarred(Name name) {
         return histories.values().stream()
                 .filter(it -> it.since < world.operator.lastNewIncarnation())
-                .anyMatch(it -> world.scenario.upgrading() ? it.name.number() >= name.number() : it.name.equals(name));
+                .anyMatch(it -> it.name.equals(name));
     }
 
     void busy(int member, MemberStatus status) {

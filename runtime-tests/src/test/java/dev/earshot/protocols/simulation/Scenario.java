@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
  * @param values Integer, or String for values that span blocks of the disk
  * @param journals whether members have journals
  * @param firstStart whether the operator passes --first-start to a process that has never run
- * @param upgrading whether members begin with wire 1, and move to wire 2 at some start
+ * @param upgrading whether members begin with the rules 0.8, and move to the default at some start
  * @param latency of the network without faults, in nanoseconds; a frame takes up to twice as long
  * @param steps how many proposals and faults come before the calm
  */
@@ -70,7 +70,7 @@ record Scenario(
                 dice.spread(50 * MICROSECOND, 3 * MILLISECOND),
                 dice.spread(50 * MICROSECOND, 3 * MILLISECOND),
                 (int) (dice.oneIn(100) ? dice.between(60, 200) : dice.between(6, MOST_STEPS_OF_A_SHORT_RUN)),
-                faults(dice, upgrading));
+                faults(dice));
     }
 
     /** The seeds with such a scenario, ascending. */
@@ -78,15 +78,13 @@ record Scenario(
         return LongStream.iterate(0, seed -> seed + 1).filter(seed -> wanted.test(draw(new SeededRandom(seed))));
     }
 
-    private static List<Fault> faults(SeededRandom dice, boolean upgrading) {
+    private static List<Fault> faults(SeededRandom dice) {
         List<Fault> faults = new ArrayList<>();
         int chance = dice.among(20, 40, 80);
         while (faults.size() < 2) {
             faults.clear();
             for (Fault fault : FAULTS) {
-                boolean needsWire2 = fault == Fault.RESTORED_BACKUP || fault == Fault.HUGE_NUMBER;
-                if (dice.percent(fault == Fault.LONG_PARTITION ? 2 : fault == Fault.CRASH_LOOP ? 8 : chance)
-                        && !(upgrading && needsWire2)) {
+                if (dice.percent(fault == Fault.LONG_PARTITION ? 2 : fault == Fault.CRASH_LOOP ? 8 : chance)) {
                     faults.add(fault);
                 }
             }

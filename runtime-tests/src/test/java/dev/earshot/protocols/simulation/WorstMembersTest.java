@@ -47,7 +47,7 @@ class WorstMembersTest {
                     schedule.n(),
                     1,
                     Integer.class,
-                    RoundPolicy.of(rules.over(timeoutsOf(schedule))),
+                    rules.over(RoundPolicy.of(timeoutsOf(schedule))),
                     Scenario.AMPLE,
                     NodeSettings.INTAKE,
                     48 << 10,
@@ -207,8 +207,11 @@ class WorstMembersTest {
 
     @Tag("heavy")
     @Test
-    void a_minority_with_quirks_stalls_members_under_the_rules_of_0_6() {
-        assertThat(searchWithQuirks(RuleSet.RELEASE_0_6, 200).fate().kind()).isEqualTo(ScheduleOutcome.Kind.STALLED);
+    void a_minority_with_quirks_stalls_members_without_the_pace_of_a_majority() {
+        assertThat(searchWithQuirks(RuleSet.parse("0.8 - majority-pace"), 200)
+                        .fate()
+                        .kind())
+                .isEqualTo(ScheduleOutcome.Kind.STALLED);
     }
 
     @Tag("heavy")
@@ -221,8 +224,8 @@ class WorstMembersTest {
 
     @Tag("heavy")
     @Test
-    void the_former_rules_stall_members_too() {
-        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, RuleSet.RELEASE_0_5, 2_000)
+    void members_stall_without_the_fallback() {
+        assertThat(search(Algorithm.ONE_THIRD_RULE, 5, RuleSet.parse("0.8 - fallback"), 2_000)
                         .fate()
                         .kind())
                 .isEqualTo(ScheduleOutcome.Kind.STALLED);

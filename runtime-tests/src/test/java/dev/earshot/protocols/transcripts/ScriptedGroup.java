@@ -47,7 +47,7 @@ final class ScriptedGroup {
             "timer of (.+)", it -> named(it.group(1)).forEach(this::runOutTimer),
             "suspect (.+) at (.+)", it -> named(it.group(2)).forEach(p -> p.suspect(set(it.group(1)), now)),
             "hold (.+)", it -> named(it.group(1)).forEach(p -> p.machine.holdTimeouts(now)),
-            "release (.+)", it -> named(it.group(1)).forEach(p -> p.machine.releaseTimeouts(0, now)),
+            "release (.+)", it -> named(it.group(1)).forEach(p -> p.machine.releaseTimeouts(now)),
             "floor (\\d+)ms at (.+)",
                     it -> named(it.group(2)).forEach(p -> p.setFloor(Long.parseLong(it.group(1)) * MILLISECOND, now)),
             "tell (.+) to (.+)", this::tell);

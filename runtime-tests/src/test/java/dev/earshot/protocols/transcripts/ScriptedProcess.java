@@ -47,7 +47,7 @@ final class ScriptedProcess implements Effects, TimeoutFloor {
         this.network = network;
         this.transcript = transcript;
         this.machine = context.machine(this);
-        if (context.recovery() == RuntimeRule.FLOW_CONTROL) {
+        if (context.hasFlowControl()) {
             machine.timer().setFloor(this);
         }
     }

@@ -1,5 +1,4 @@
 /** The boundary of Earshot's API: which types belong to it, and how data crosses it. */
-@Api
 @NullMarked
 package dev.earshot.specs.api;
 

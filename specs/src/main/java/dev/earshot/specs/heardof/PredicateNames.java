@@ -2,11 +2,17 @@ package dev.earshot.specs.heardof;
 
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the predicates of {@link PerRound} and {@link Topology} by what they are called on a command line. */
+/**
+ * Finds the predicates of {@link PerRound} and {@link Topology} by what they are called on a command line.
+ *
+ * @hidden
+ */
+@Internal
 public final class PredicateNames {
     private static final Pattern CALL = Pattern.compile("([a-z-]+)(?:\\((\\d{1,6})(?:/(\\d{1,6}))?\\))?");
 

@@ -2,7 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.StringLikeType;
+import dev.earshot.specs.engine.types.StringLikeType;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.output.ProtocolOutput;
+import dev.earshot.specs.engine.output.ProtocolOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.parts.RoundScopedClaim;
+import dev.earshot.specs.engine.parts.RoundScopedClaim;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +20,9 @@ import java.util.function.Predicate;
  * Watches the claims of a specification on global states as they come.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class ClaimWatch<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final List<Claim<P>> claims;

@@ -2,12 +2,12 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,7 +26,10 @@ import java.util.function.Predicate;
  * except the JDK's and Earshot's own. A class file refers to classes directly, in the types of fields and methods, in
  * annotations, and wherever else a descriptor or a generic signature occurs. An enclosing class counts only if one of
  * its fields, methods or types is referred to. The same classes compiled by another compiler have another hash.
+ *
+ * @hidden
  */
+@Internal
 public final class CodeIdentity {
     /** What was read of a class: the hash, and the classes whose files went into it. */
     private record Read(String hash, List<Class<?>> classes) {}
@@ -165,20 +168,12 @@ public final class CodeIdentity {
         SortedMap<String, byte[]> files = new TreeMap<>();
         classes.forEach(
                 each -> files.put(each.getName(), others.getOrDefault(each.getName(), LoadedClassFile.of(each).bytes)));
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         files.forEach((name, bytes) -> {
             digest.update((name + " " + bytes.length + "\n").getBytes(StandardCharsets.UTF_8));
             digest.update(bytes);
         });
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     private static boolean isAuthors(Class<?> type) {

@@ -1,7 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.api.Internal;
-import java.nio.charset.StandardCharsets;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,6 +40,6 @@ public record ConstantText(String shown, String exact) {
     }
 
     static String hash(String text) {
-        return HexFormat.of().formatHex(CodeIdentity.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(Sha256.of(text));
     }
 }

@@ -2,10 +2,10 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.types.SerializedLambdas;
-import dev.earshot.specs.types.StringLikeType;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.types.SerializedLambdas;
+import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -5,11 +5,17 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Heartbeat;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Runs the code of claims: names the claim that threw, and the processes that made one false. */
+/**
+ * Runs the code of claims: names the claim that threw, and the processes that made one false.
+ *
+ * @hidden
+ */
+@Internal
 public final class Evaluation {
     private Evaluation() {}
 

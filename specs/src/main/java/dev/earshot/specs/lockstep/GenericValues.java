@@ -1,12 +1,12 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.types.TotalOrderCheck;
-import dev.earshot.specs.types.TypePath;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.types.TotalOrderCheck;
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

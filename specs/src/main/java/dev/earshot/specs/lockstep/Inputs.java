@@ -1,10 +1,10 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.StringLikeType;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.earshot.specs.lockstep;
 
-import dev.earshot.specs.loading.ConstantPool;
+import dev.earshot.specs.engine.loading.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;

@@ -12,7 +12,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.values.Uncopyable;
+import dev.earshot.specs.engine.values.Uncopyable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,12 @@ import java.util.function.Supplier;
  * @param <P> the processes
  */
 public final class Lockstep<P extends RoundProcess<?, ?>> {
-    /** Thrown if the heard-of sets mark a message as altered that cannot be altered in this run. */
+    /**
+     * Thrown if the heard-of sets mark a message as altered that cannot be altered in this run.
+     *
+     * @hidden
+     */
+    @Internal
     public static final class Unalterable extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,9 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Round;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -12,7 +13,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** The types of the messages of each round, as far as they survive erasure. */
+/**
+ * The types of the messages of each round, as far as they survive erasure.
+ *
+ * @hidden
+ */
+@Internal
 public final class MessageTypes {
     /** What reflection finds, by round; a protocol finds it once, and nobody changes it. */
     static final class Resolved {

@@ -6,7 +6,7 @@ import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

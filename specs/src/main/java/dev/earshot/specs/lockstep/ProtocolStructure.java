@@ -2,12 +2,12 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.parts.LiftedSpec;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.types.TypePath;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.ComparatorRegistry;
+import dev.earshot.specs.engine.parts.LiftedSpec;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.ComparatorRegistry;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;

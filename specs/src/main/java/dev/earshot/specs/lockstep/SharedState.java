@@ -1,8 +1,8 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.output.Loggers;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.parts.SequenceSide;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -14,9 +14,9 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.TellingStatement;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.heardof.ValueFaults;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import java.util.List;
 import java.util.Map;
@@ -197,7 +197,7 @@ public final class Telling<P extends RoundProcess<?, ?>> {
      * class reads the bounds of the class's own specification, so those must allow for all who lie under this one.
      */
     public Spec<P> witnessConditions() {
-        Spec<P> conditions = new Spec<>(protocol.rounds());
+        Spec<P> conditions = new Spec<>(protocol.rounds(), protocol.roundOrder());
         if (!protocol.isAltered()) {
             return conditions;
         }

@@ -1,10 +1,16 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.LinkageErrorAdvice;
-import dev.earshot.specs.loading.UnlinkedCodeError;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.loading.UnlinkedCodeError;
 
-/** Separates failures of the JVM from throwables of any kind that an author's code causes. */
+/**
+ * Separates failures of the JVM from throwables of any kind that an author's code causes.
+ *
+ * @hidden
+ */
+@Internal
 public final class Thrown {
     private Thrown() {}
 

@@ -97,7 +97,7 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
             Optional<Violation> violation = check.apply(watch);
             if (violation.isPresent()) {
                 Trace trace = Trace.execute(protocol, schedule.first(done), "");
-                return Optional.of(new Trace(trace.schedule(), trace.fields(), trace.states(), violation));
+                return Optional.of(trace.withViolation(violation));
             }
             if (done == schedule.rounds().size()) {
                 return Optional.empty();

@@ -7,7 +7,6 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.api.RecordAttachment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
@@ -27,9 +27,22 @@ import java.util.function.Predicate;
  *
  * @param fields the names of the state fields
  * @param states by round, process and field; one more than there are rounds, unless the code of a round threw
+ * @param protocol the algorithm whose execution gave the states, if one did; {@code equals} ignores it
+ * @param loop the index in the schedule of the first round that repeats; empty unless this trace is a lasso
  */
 public record Trace(
-        Schedule schedule, List<String> fields, List<List<List<Object>>> states, Optional<Violation> violation) {
+        Schedule schedule,
+        List<String> fields,
+        List<List<List<Object>>> states,
+        Optional<Violation> violation,
+        Optional<Protocol<?>> protocol,
+        OptionalInt loop) {
+    /** A trace without a loop whose states were put together in another way than by an execution. */
+    public Trace(
+            Schedule schedule, List<String> fields, List<List<List<Object>>> states, Optional<Violation> violation) {
+        this(schedule, fields, states, violation, Optional.empty(), OptionalInt.empty());
+    }
+
     /**
      * Executes the schedule, up to the first claim that is false: a claim of the specification, or one that a good
      * phase should have established. The trace's schedule ends there, and has the coins that were tossed.
@@ -152,17 +165,38 @@ public record Trace(
                     + " given or assume instead");
         }
         Schedule executed = schedule.first(done).with(coins.made());
-        return new Trace(executed, protocol.fields().names(), RecordAttachment.attach(states, protocol), violation);
+        return new Trace(
+                executed,
+                protocol.fields().names(),
+                List.copyOf(states),
+                violation,
+                Optional.of(protocol),
+                OptionalInt.empty());
     }
 
-    /** The algorithm whose execution gave the states; empty if they were copied, or put together in another way. */
-    public Optional<Protocol<?>> protocol() {
-        return RecordAttachment.of(states, Protocol.class).map(it -> (Protocol<?>) it);
+    /** The same run, ending in another violation or in none. */
+    public Trace withViolation(Optional<Violation> other) {
+        return new Trace(schedule, fields, states, other, protocol, loop);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Trace that
+                && schedule.equals(that.schedule)
+                && fields.equals(that.fields)
+                && states.equals(that.states)
+                && violation.equals(that.violation)
+                && loop.equals(that.loop);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(schedule, fields, states, violation, loop);
     }
 
     /**
      * This trace as a lasso: the rounds from this index of the schedule to its end can repeat for ever without reaching
-     * the goal. The caller has checked that. A trace that is rebuilt from a copy of {@link #fields()} loses the loop.
+     * the goal. The caller has checked that.
      *
      * @throws IllegalArgumentException if the trace has a violation, or no round has this index
      * @hidden
@@ -176,17 +210,7 @@ public record Trace(
             throw new IllegalArgumentException("a loop cannot start at index " + start + " of "
                     + schedule.rounds().size() + " rounds");
         }
-        return new Trace(schedule, RecordAttachment.attach(fields, start), states, violation);
-    }
-
-    /**
-     * The index in the schedule of the first round that repeats; empty unless this trace is a lasso.
-     *
-     * @hidden
-     */
-    @Internal
-    public OptionalInt loop() {
-        return RecordAttachment.of(fields, Integer.class).map(OptionalInt::of).orElseGet(OptionalInt::empty);
+        return new Trace(schedule, fields, states, violation, protocol, OptionalInt.of(start));
     }
 
     private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {
@@ -202,8 +226,7 @@ public record Trace(
     /** Executes the schedule without checking claims, and ends the trace with this violation of determinism. */
     public static <P extends RoundProcess<?, ?>> Trace indeterminate(
             Protocol<P> protocol, Schedule schedule, Violation violation) {
-        Trace again = execute(protocol, schedule, violation.claim());
-        return new Trace(again.schedule(), again.fields(), again.states(), Optional.of(violation));
+        return execute(protocol, schedule, violation.claim()).withViolation(Optional.of(violation));
     }
 
     /**
@@ -216,7 +239,7 @@ public record Trace(
         Optional<Violation> violation = again.violation()
                 .or(() -> Optional.of(new Violation(
                         Violation.DEFINEDNESS, null, schedule.rounds().size(), List.of(process), thrown)));
-        return new Trace(again.schedule(), again.fields(), again.states(), violation);
+        return again.withViolation(violation);
     }
 
     /** This trace with the observed last state of a process whose code is nondeterministic. */
@@ -228,9 +251,7 @@ public record Trace(
             ran.set(p.index(), Collections.unmodifiableList(Arrays.asList(state)));
             other.set(last, ran);
         }
-        List<List<List<Object>>> known =
-                protocol().map(it -> RecordAttachment.attach(other, it)).orElse(other);
-        return new Trace(schedule, fields, known, violation);
+        return new Trace(schedule, fields, List.copyOf(other), violation, protocol, loop);
     }
 
     /**

@@ -1,12 +1,18 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.api.Internal;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What type variables stand for. */
+/**
+ * What type variables stand for.
+ *
+ * @hidden
+ */
+@Internal
 public final class TypeArguments {
     private TypeArguments() {}
 

@@ -3,7 +3,7 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.StatementLog;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.ClaimCoverage;
+import dev.earshot.specs.engine.loading.ClaimCoverage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

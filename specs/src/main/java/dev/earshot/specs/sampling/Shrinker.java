@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  * shrinking is deterministic.
  *
  * @param <P> the processes
+ * @hidden
  */
+@Internal
 public final class Shrinker<P extends RoundProcess<?, ?>> {
     /** The kinds of steps; each decreases its own measure and increases no earlier one, so shrinking ends. */
     private static final List<Function<Smaller, Stream<Schedule>>> KINDS = List.of(

@@ -2,7 +2,7 @@ package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

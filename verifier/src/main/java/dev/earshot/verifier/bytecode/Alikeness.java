@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode;
 
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.fingerprint.Fingerprint;
-import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.fingerprint.Fingerprint;
+import dev.earshot.verifier.logic.transition.Definedness;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.formula.MailboxOperator;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode;
 
-import dev.earshot.specs.types.RecordReflection;
+import dev.earshot.specs.engine.types.RecordReflection;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -9,16 +9,16 @@ import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Datum;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.StateVariable;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Datum;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.StateVariable;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,14 +34,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConstructorInvariants {
     private final Machine machine;
-    private final List<StatedClaim> guesses = new ArrayList<>();
+    private final List<GuidedClaim> guesses = new ArrayList<>();
 
     private ConstructorInvariants(Machine machine) {
         this.machine = machine;
     }
 
     /** An invariant for each record in the variables whose constructor can be read, and checks or changes something. */
-    static List<StatedClaim> invariants(Machine machine, List<StateVariable> variables) {
+    static List<GuidedClaim> invariants(Machine machine, List<StateVariable> variables) {
         ConstructorInvariants constructors = new ConstructorInvariants(machine);
         for (StateVariable variable : variables) {
             constructors.visit(variable.name(), variable.layout(), List.of(Var.fresh("p", Sort.PID)), Literal.TRUE);
@@ -77,13 +77,13 @@ final class ConstructorInvariants {
             Site site = machine.files.canonical(product.type()).start();
             Term formula = Terms.forAll(at, Terms.implies(guard, isFixedPoint(product, at, site)));
             if (!(formula instanceof Literal) && formula.free().isEmpty()) {
-                List<StatedClaim.At> everywhere = IntStream.range(
+                List<GuidedClaim.At> everywhere = IntStream.range(
                                 0, machine.model.order().size())
-                        .mapToObj(round -> new StatedClaim.At(round, formula, List.of()))
+                        .mapToObj(round -> new GuidedClaim.At(round, formula, List.of()))
                         .toList();
                 String claim =
                         name + " is as the constructor of " + product.type().getSimpleName() + " makes it";
-                guesses.add(new StatedClaim(StatedClaim.Kind.INVARIANT, claim, site.place(), everywhere));
+                guesses.add(new GuidedClaim(GuidedClaim.Kind.INVARIANT, claim, site.place(), everywhere));
             }
         } catch (Unreadable | IllegalArgumentException | ArithmeticException | Machine.NeverReturns e) {
             // a constructor that no round calls may be any code

@@ -8,11 +8,11 @@ import dev.earshot.verifier.bytecode.purity.Purity;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Datum;
-import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Datum;
+import dev.earshot.verifier.logic.transition.Definedness;
 import java.util.List;
 import java.util.Optional;
 

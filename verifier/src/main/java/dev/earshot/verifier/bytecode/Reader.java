@@ -19,15 +19,14 @@ import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.bytecode.printing.PrintReader;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.OutputReading;
-import dev.earshot.verifier.transition.Presence;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.OutputReading;
+import dev.earshot.verifier.logic.transition.Presence;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +71,12 @@ public final class Reader {
         return new Reader(roots);
     }
 
-    /** Reads the algorithm and its claims. */
+    /**
+     * Reads the algorithm and its claims.
+     *
+     * @hidden
+     */
+    @Internal
     public Reading read(Protocol<?> protocol) {
         return DeepStack.call(
                 () -> reading(protocol, Purpose.PROOF, machine -> {}, rule -> {}, Optional.empty(), Set.of()));
@@ -112,14 +116,22 @@ public final class Reader {
     /**
      * The same where each altered message stands for a late one. Such a message was sent, so its maps have an entry for
      * each process.
+     *
+     * @hidden
      */
+    @Internal
     public Reading readLate(Protocol<?> protocol) {
         return DeepStack.call(() -> reading(
                 protocol, Purpose.PROOF_WITH_LATE_MESSAGES, machine -> {}, rule -> {}, Optional.empty(), Set.of()));
     }
 
-    /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
-    public List<StatedClaim> guesses(Protocol<?> protocol, TransitionSystem system) {
+    /**
+     * Invariants that the constructors of records suggest for a system that was read of the protocol; not proved.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<GuidedClaim> guesses(Protocol<?> protocol, RoundSystem system) {
         return DeepStack.call(() -> {
             RoundProcess<?, ?> sample = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none())
                     .process();
@@ -127,7 +139,7 @@ public final class Reader {
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
             machine.iteration = new LoopAndCollectionReader();
             machine.printing = new PrintReader();
-            return ConstructorInvariants.invariants(machine, system.model().variables());
+            return ConstructorInvariants.invariants(machine, system.variables());
         });
     }
 
@@ -167,22 +179,19 @@ public final class Reader {
             refuse(protocol, problem, refusals);
         }
         if (!refusals.all().isEmpty()) {
-            return new Reading(Optional.empty(), Optional.empty(), refusals.reported(), List.of(), Set.of());
+            return new Reading(
+                    Optional.empty(), Optional.empty(), refusals.reported(), List.of(), Set.of(), ReadingTrace.NONE);
         }
         RoundSystem said = read.orElseThrow();
         if (purpose == Purpose.EXPLORATION) {
-            return new Reading(Optional.of(said.view()), Optional.empty(), List.of(), List.of(), Set.of());
+            return new Reading(Optional.of(said), Optional.empty(), List.of(), List.of(), Set.of(), ReadingTrace.NONE);
         }
         RoundSystem system = Presence.use(said, FieldsUnaffectedByInitOverflow.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
         output.ifPresent(it -> outputs.orElseThrow().accept(it.map(restated)));
         return new Reading(
-                Optional.of(said.view()),
-                Optional.of(system.view()),
-                List.of(),
-                trace.attachedTo(notes),
-                MentionedConstants.of(protocol));
+                Optional.of(said), Optional.of(system), List.of(), notes, MentionedConstants.of(protocol), trace);
     }
 
     private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {

@@ -1,9 +1,10 @@
 package dev.earshot.verifier.bytecode;
 
-import dev.earshot.specs.api.RecordAttachment;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import dev.earshot.verifier.bytecode.classes.UnreadableProtocolException;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,16 +19,20 @@ import java.util.Set;
  * @param notes what a reader of reports should know besides
  * @param constants the integers, as {@code Long}, and strings in the class files of the algorithm, whether or not the
  *     relations use them
+ * @param trace where the cross-checks are to look
+ * @hidden
  */
+@Internal
 public record Reading(
-        Optional<TransitionSystem> read,
-        Optional<TransitionSystem> system,
+        Optional<RoundSystem> read,
+        Optional<RoundSystem> system,
         List<Refusal> refusals,
         List<String> notes,
-        Set<Object> constants) {
+        Set<Object> constants,
+        ReadingTrace trace) {
     /** Copies the collections. */
     public Reading {
-        notes = RecordAttachment.copyOf(notes);
+        notes = List.copyOf(notes);
         constants = Set.copyOf(constants);
         refusals = List.copyOf(refusals);
     }
@@ -37,7 +42,7 @@ public record Reading(
      *
      * @throws UnreadableProtocolException if there is none
      */
-    public TransitionSystem orElseThrow() {
+    public RoundSystem orElseThrow() {
         return system.orElseThrow(() -> new UnreadableProtocolException(refusals));
     }
 }

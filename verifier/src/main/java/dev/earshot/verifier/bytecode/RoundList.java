@@ -2,12 +2,12 @@ package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -2,7 +2,7 @@ package dev.earshot.verifier.explore;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.parts.RoundScopedClaim;
+import dev.earshot.specs.engine.parts.RoundScopedClaim;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.search.GoodPhaseSearch;
 import dev.earshot.verifier.explore.search.Searches;

@@ -15,13 +15,14 @@ import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.answer.StateGraph;
 import dev.earshot.verifier.explore.claims.Findings;
+import dev.earshot.verifier.explore.independence.CodeFacts;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.GoodPhaseSearch;
 import dev.earshot.verifier.explore.search.SearchScale;
 import dev.earshot.verifier.explore.search.Searches;
-import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,13 +191,15 @@ public final class Explorer {
                                 definedness,
                                 counterexamples,
                                 it -> it.ofDefinedness(findings.undefinedDepth())));
+        ReportNotes notes = Notes.of(done).and(refutations.unshown());
         Exploration.Summary summary = new Exploration.Summary(
                 setup.protocol().name(),
                 Notes.strength(done),
                 done.search().bounded() ? OptionalInt.of(done.search().bound()) : OptionalInt.empty(),
                 done.search().tally(),
                 results,
-                Notes.of(done).and(refutations.unshown()).view(),
+                notes.all(),
+                notes.ofSelfChecks(),
                 Duration.ofNanos(System.nanoTime() - started));
         return verdict(done, refutations.unshown(), summary, counterexamples);
     }
@@ -309,62 +312,5 @@ public final class Explorer {
 
     private static ClaimResult undecided(GoodPhases<?> phases) {
         return new ClaimResult(phases.name(), phases.where(), ClaimResult.Outcome.UNDECIDED, OptionalInt.empty());
-    }
-
-    /**
-     * Explores all runs.
-     *
-     * @deprecated use {@link #explore(Protocol, ExplorationOptions)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static dev.earshot.verifier.explore.Exploration explore(Protocol<?> protocol, Options options) {
-        return DeprecatedAnswerAdapter.of(explore(protocol, options.current()));
-    }
-
-    /**
-     * Whether each assumption is needed.
-     *
-     * @deprecated use {@link #need(Protocol, ExplorationOptions)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static List<Need> need(Protocol<?> protocol, Options options) {
-        return need(protocol, options.current()).stream()
-                .map(it -> new Need(it.assumption(), it.where(), DeprecatedAnswerAdapter.of(it.without())))
-                .toList();
-    }
-
-    /**
-     * Checks the invariants from every state.
-     *
-     * @deprecated use {@link #induct(Protocol, ExplorationOptions)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static dev.earshot.verifier.explore.Induction induct(Protocol<?> protocol, Options options) {
-        return DeprecatedAnswerAdapter.of(induct(protocol, options.current()));
-    }
-
-    /**
-     * Looks for a fair run that never reaches the goal.
-     *
-     * @deprecated use {@link #cycle(Protocol, ExplorationOptions, String, Fairness)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static <P extends RoundProcess<?, ?>> dev.earshot.verifier.explore.FairCycle cycle(
-            Protocol<P> protocol,
-            Options options,
-            String termination,
-            dev.earshot.verifier.explore.Fairness<P> fairness) {
-        return DeprecatedAnswerAdapter.of(cycle(protocol, options.current(), termination, fairness.current()));
-    }
-
-    /**
-     * The reachable states, unless there are more than {@code most}.
-     *
-     * @deprecated use {@link #graph(Protocol, ExplorationOptions, int)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static Optional<dev.earshot.verifier.explore.StateGraph> graph(
-            Protocol<?> protocol, Options options, int most) {
-        return graph(protocol, options.current(), most).map(DeprecatedAnswerAdapter::of);
     }
 }

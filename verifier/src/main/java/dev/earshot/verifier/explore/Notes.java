@@ -2,9 +2,8 @@ package dev.earshot.verifier.explore;
 
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Domains;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.claims.ToldClaims;
@@ -14,6 +13,7 @@ import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.SenderOrder;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.independence.CodeFacts;
+import dev.earshot.verifier.explore.independence.CodeFacts;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.junit;
 
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.loading.ProtocolScanner;
-import dev.earshot.specs.loading.ProtocolScanner.Found;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ProtocolScanner;
+import dev.earshot.specs.engine.loading.ProtocolScanner.Found;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -3,17 +3,16 @@ package dev.earshot.verifier.junit;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.UncheckedClaims;
-import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.verdict.parameters.SmallestParameters;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -55,7 +54,8 @@ public final class Earshot {
     private static Report announced(Report report) {
         ClosingSentence.of(report).ifPresent(System.err::println);
         LivenessRequirements.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
-        ReportNotes.of(report.notes())
+        report.details()
+                .notes()
                 .forAuthors()
                 .forEach(note -> System.err.println("note: " + report.protocol() + ": " + note));
         return report;

@@ -1,13 +1,13 @@
 package dev.earshot.verifier.junit;
 
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import dev.earshot.specs.itf.ItfWriter;
-import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.launch.LauncherScript;
-import dev.earshot.verifier.report.launch.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

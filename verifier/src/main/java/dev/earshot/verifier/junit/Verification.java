@@ -112,7 +112,7 @@ public final class Verification {
     }
 
     private boolean isMetWithoutInference(Expectation expectation) {
-        return ClaimAccounting.inferred(report).stream()
+        return report.details().inferred().stream()
                 .flatMap(inferred -> inferred.without().get().claims().stream())
                 .anyMatch(claim -> claim.name().equals(expectation.claim()) && expectation.isMetBy(claim.verdict()));
     }
@@ -130,7 +130,7 @@ public final class Verification {
 
     private void assertClaimed() {
         if (ClaimAccounting.claimsNothing(report)) {
-            throw Failures.of(ClaimAccounting.nothingClaimed(report));
+            throw Failures.of(report.details().nothingClaimed());
         }
     }
 

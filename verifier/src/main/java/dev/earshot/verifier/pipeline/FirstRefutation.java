@@ -1,14 +1,13 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ final class FirstRefutation {
     /** Shows a run against a property, a step or a termination. */
     void showIfOfGoal(Map<String, Trace> broken) {
         Stream<Claim> terminations = context.system.terminations().stream()
-                .map(chain -> new Claim(chain.name(), "termination", ApiTypeFactory.place(className, chain.where())));
+                .map(chain -> new Claim(chain.name(), "termination", Place.of(className, chain.where())));
         show(Stream.concat(stated(false), terminations), broken);
     }
 
@@ -67,8 +66,7 @@ final class FirstRefutation {
     }
 
     private Claim claim(GuidedClaim stated) {
-        return new Claim(
-                stated.name(), VerdictDerivation.kindOf(stated), ApiTypeFactory.place(className, stated.where()));
+        return new Claim(stated.name(), VerdictDerivation.kindOf(stated), Place.of(className, stated.where()));
     }
 
     private void show(Stream<Claim> candidates, Map<String, Trace> broken) {

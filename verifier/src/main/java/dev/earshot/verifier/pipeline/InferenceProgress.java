@@ -1,13 +1,13 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.specs.account.ClaimStatusTable;
-import dev.earshot.verifier.counterexample.runs.RunSearches.Suspicion;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.inference.search.InvariantSearchListener;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.search.InvariantSearch;
+import dev.earshot.verifier.infer.search.InvariantSearchListener;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.runs.RunSearches.Suspicion;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,33 +1,32 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
-import dev.earshot.verifier.diagnosis.advice.NextStatement;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.inference.clauses.UnspokenFields;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.inference.search.InvariantSearchListener;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.clauses.UnspokenFields;
+import dev.earshot.verifier.infer.search.InvariantSearch;
+import dev.earshot.verifier.infer.search.InvariantSearchListener;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary.FoundNames;
+import dev.earshot.verifier.pipeline.advice.NextStatement;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.proof.LemmaSampling;
 import dev.earshot.verifier.pipeline.proof.LostProofs;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.StoredTerm;
-import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.prove.cache.StoredTerm;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -327,7 +326,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                             || wereProved.contains(each.getKey().name()))) {
                 String why = '"' + each.getKey().name() + "\" is "
                         + each.getValue().report().verdict().strength();
-                boolean isOfSteps = each.getKey().kind() == Obligation.Kind.LINK
+                boolean isOfSteps = each.getKey().kind() == ProofObligation.Kind.LINK
                         && !lemmas.steps().isEmpty()
                         && !lemmas.invariants().isEmpty();
                 return isOfSteps ? provedWithoutSteps(lemmas, why, open, notes) : rejected("with it, " + why);

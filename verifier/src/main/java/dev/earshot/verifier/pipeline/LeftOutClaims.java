@@ -2,17 +2,17 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Goals;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +74,7 @@ final class LeftOutClaims {
         return new ClaimReport(
                 name,
                 kind,
-                ApiTypeFactory.place(className, where),
+                Place.of(className, where),
                 new Verdict.Refuted(run, ObligationProver.parts(context.culprits, className, run)),
                 new VerdictScopeBuilder(context.protocol, context.system, List.of())
                         .ofRuns(List.of())

@@ -1,25 +1,25 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.MajorityClaim;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
+import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.runs.PartitionedRuns;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.MajorityObligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.smt.Certificate;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.OutputReading;
+import dev.earshot.verifier.pipeline.runs.PartitionedRuns;
+import dev.earshot.verifier.prove.obligation.MajorityObligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.prove.smt.Certificate;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.verdict.VerdictScope;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ final class MajorityVerdict {
         Optional<Trace> run = PartitionedRuns.search(context.instances, context.scheduler::isCancelled);
         if (run.isPresent()) {
             if (verdict.isGood()) {
-                throw ApiTypeFactory.disagreement(context.protocol, MajorityClaim.NAME, run.get());
+                throw new Disagreement(context.protocol, MajorityClaim.NAME, run.get());
             }
             return row(new Verdict.Refuted(run.get()), scope.ofRun(), List.of());
         }

@@ -6,13 +6,12 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StepException;
-import dev.earshot.verifier.diagnosis.advice.ProofAdviser;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.inference.search.InvariantSuggestions;
+import dev.earshot.verifier.infer.search.InvariantSuggestions;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.OutputReading;
+import dev.earshot.verifier.pipeline.advice.ProofAdviser;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.OutputReading;
-import dev.earshot.verifier.transition.StatedClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,14 +32,14 @@ final class MissingDecision {
                 || decidesWithoutLoss(context.protocol, context.session.groups().least())) {
             return Optional.empty();
         }
-        List<StatedClaim.At> someDecided = IntStream.range(0, output.present().size())
-                .mapToObj(round -> new StatedClaim.At(
+        List<GuidedClaim.At> someDecided = IntStream.range(0, output.present().size())
+                .mapToObj(round -> new GuidedClaim.At(
                         round,
                         Terms.exists(List.of(output.process()), output.present().get(round)),
                         List.of()))
                 .toList();
         GuidedClaim decision = new GuidedClaim(
-                StatedClaim.Kind.REACHABLE,
+                GuidedClaim.Kind.REACHABLE,
                 "a decision",
                 context.system.rounds().get(0).where(),
                 someDecided);

@@ -2,26 +2,24 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.diagnosis.advice.ClaimAdvice;
-import dev.earshot.verifier.diagnosis.advice.ProofAdviser;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.inference.search.InvariantSuggestions;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.search.InvariantSuggestions;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.advice.ClaimAdvice;
+import dev.earshot.verifier.pipeline.advice.ProofAdviser;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.refute.Instances;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,10 +56,9 @@ final class OpenClaimAdvice {
                 .map(ObligationReport::name)
                 .collect(Collectors.toSet());
         // a refutation is the answer, and inference cannot succeed beside it
-        Set<String> invalid =
-                context.inference == VerificationBackend.InferenceMode.SUGGEST && !options.quick() && refuted.isEmpty()
-                        ? invalid(claims, outcomes)
-                        : Set.of();
+        Set<String> invalid = context.inference == InferenceMode.SUGGEST && !options.quick() && refuted.isEmpty()
+                ? invalid(claims, outcomes)
+                : Set.of();
         this.inference = once(() -> invalid.isEmpty()
                 ? InvariantSuggestions.ProvedSuggestions.NONE
                 : InvariantSuggestions.of(
@@ -138,7 +135,7 @@ final class OpenClaimAdvice {
                 .filter(each -> each.verdict() instanceof Verdict.NotInductive)
                 .forEach(each -> names.add(each.name()));
         outcomes.forEach((obligation, outcome) -> {
-            if (outcome instanceof Outcome.Refuted && obligation.kind() != Obligation.Kind.POSSIBLE) {
+            if (outcome instanceof Outcome.Refuted && obligation.kind() != ProofObligation.Kind.POSSIBLE) {
                 names.add(obligation.name());
             }
         });
@@ -215,7 +212,7 @@ final class OpenClaimAdvice {
         private Optional<ClaimAdvice> finding(ProofObligation obligation, ClaimReport claim) {
             Verdict verdict = claim.verdict();
             Optional<Structure> model = Optional.empty();
-            if (obligation.kind() != Obligation.Kind.POSSIBLE) {
+            if (obligation.kind() != ProofObligation.Kind.POSSIBLE) {
                 model = outcomes.get(obligation) instanceof Outcome.Refuted refuted
                         ? Optional.of(adviser.shrunk(obligation, refuted.structure()))
                         : verdict instanceof Verdict.Unknown unknown
@@ -244,7 +241,7 @@ final class OpenClaimAdvice {
         private Optional<GuidedClaim> wanted(ClaimReport claim) {
             return Stream.concat(
                             system.claims().stream()
-                                    .filter(each -> each.kind() == StatedClaim.Kind.REACHABLE
+                                    .filter(each -> each.kind() == GuidedClaim.Kind.REACHABLE
                                             && each.name().equals(claim.name())),
                             system.terminations().stream()
                                     .filter(chain -> chain.name().equals(claim.name()))

@@ -5,18 +5,17 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.diagnosis.advice.ClaimAdvice;
-import dev.earshot.verifier.diagnosis.advice.ProofAdviser;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.inference.search.InvariantSuggestions;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.search.InvariantSearch;
+import dev.earshot.verifier.infer.search.InvariantSuggestions;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.pipeline.advice.ClaimAdvice;
+import dev.earshot.verifier.pipeline.advice.ProofAdviser;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.refute.Counterexamples;
+import dev.earshot.verifier.refute.Execution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ final class OpenGoalExample {
         if (!claim.name().equals(open.claim())
                 || !(claim.verdict() instanceof Verdict.NotInductive)
                 || open.step().isEmpty()
-                || (goal.kind() != Obligation.Kind.KEPT && goal.kind() != Obligation.Kind.STEP)) {
+                || (goal.kind() != ProofObligation.Kind.KEPT && goal.kind() != ProofObligation.Kind.STEP)) {
             return Optional.empty();
         }
         Structure model = open.step().get();

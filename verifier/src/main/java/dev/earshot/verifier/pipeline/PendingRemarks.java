@@ -1,11 +1,11 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.session.BranchReachabilityNotes;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.prove.session.BranchReachabilityNotes;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

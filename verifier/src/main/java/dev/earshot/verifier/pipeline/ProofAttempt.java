@@ -2,8 +2,8 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -4,16 +4,17 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.counterexample.runs.RunSearch;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.pipeline.runs.RunSearch;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +64,8 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     private ProofStages(ProofModel<P> model, CrossCheckRunner checks, Optional<FirstRefutation> earlier) {
-        VerificationBackend.Setup setup = model.subject().setup();
-        boolean infers = setup.inference() == VerificationBackend.InferenceMode.PROVE;
+        VerificationSetup setup = model.subject().setup();
+        boolean infers = setup.inference() == InferenceMode.PROVE;
         this.stated = model.withObligations();
         this.model = model;
         this.checks = checks;
@@ -384,7 +385,7 @@ final class ProofStages<P extends RoundProcess<?, ?>> {
     }
 
     private boolean infers() {
-        return context.inference == VerificationBackend.InferenceMode.PROVE && !context.options.quick();
+        return context.inference == InferenceMode.PROVE && !context.options.quick();
     }
 
     private boolean mayInfer() {

@@ -3,16 +3,15 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ProvedClaims;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.session.BranchReachabilityNotes;
-import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.BranchReachabilityNotes;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +112,7 @@ record ProvisionalVerdicts(
     /** By assumption that the enforced condition is not proved to imply, a run that shows that it does not. */
     private static Map<String, Trace> unenforcedAssumptions(SystemProofs<?> proofs, RunSearches<?> runs) {
         Set<String> unproved = proofs.decisions().failed(proofs.context().options).keySet().stream()
-                .filter(obligation -> obligation.kind() == Obligation.Kind.ENFORCED)
+                .filter(obligation -> obligation.kind() == ProofObligation.Kind.ENFORCED)
                 .map(ProofObligation::claim)
                 .collect(Collectors.toSet());
         Map<String, Trace> found = new LinkedHashMap<>();

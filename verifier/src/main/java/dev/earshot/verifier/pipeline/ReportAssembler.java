@@ -1,34 +1,35 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.ClaimMessages;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.InferenceSummary;
 import dev.earshot.verifier.LivenessRequirements;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.ReportDetails;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
-import dev.earshot.verifier.counterexample.runs.RefusedCodeSearch;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
-import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.ProofGate.FinalVerdicts;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
-import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.runs.RefusedCodeSearch;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.account.ClaimMessages;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final String className;
     private final Set<String> asked;
-    private final VerificationBackend.Setup setup;
+    private final VerificationSetup setup;
     private final VerificationScheduler scheduler;
     private final boolean isPart;
 
@@ -61,7 +62,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     ReportAssembler(
             Protocol<P> protocol,
             Set<String> asked,
-            VerificationBackend.Setup setup,
+            VerificationSetup setup,
             VerificationScheduler scheduler,
             boolean isPart) {
         this.protocol = protocol;
@@ -75,8 +76,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     /** The report on code that the reader refuses. Nothing is proved of it, but a run may refute a claim. */
     Report ofRefusedCode(Reading reading) {
         List<Report.Refusal> refusals = reading.refusals().stream()
-                .map(refusal ->
-                        new Report.Refusal(ApiTypeFactory.place(className, refusal.where()), refusal.toString()))
+                .map(refusal -> new Report.Refusal(Place.of(className, refusal.where()), refusal.toString()))
                 .toList();
         setup.progress().refused(refusals);
         RefusedCodeSearch searched = RefusedCodeSearch.of(
@@ -91,14 +91,20 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 List.of(),
                 "",
                 refusals,
-                ClaimAccounting.unread(protocol, asked, searched.runs()),
-                List.of(searched.note()),
+                ClaimAccounting.unread(protocol, searched.runs()),
                 Report.Validation.NONE,
                 List.of(),
                 0,
                 environment(),
                 Optional.empty(),
-                Duration.ofNanos(System.nanoTime() - start));
+                Duration.ofNanos(System.nanoTime() - start),
+                ReportDetails.of(
+                        protocol,
+                        asked,
+                        ReportNotes.of(List.of(searched.note())),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()));
     }
 
     /**
@@ -138,25 +144,25 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 rounds(system),
                 system.print(),
                 List.of(),
-                ClaimAccounting.claims(
-                        protocol,
-                        asked,
-                        verdicts.claims(),
-                        inferred(proofs, system, provisional.unexamined()),
-                        liveness,
-                        terminations),
-                notes.view(),
+                ClaimAccounting.claims(protocol, asked, verdicts.claims()),
                 checks.coverage().validation(),
                 checks.coverage().explored(),
                 stopped,
                 environment(),
                 checks.coverage().secondOpinion(),
-                Duration.ofNanos(System.nanoTime() - start));
+                Duration.ofNanos(System.nanoTime() - start),
+                ReportDetails.of(
+                        protocol,
+                        asked,
+                        notes,
+                        inferred(proofs, system, provisional.unexamined()),
+                        liveness,
+                        terminations));
     }
 
     private List<Report.RoundReport> rounds(RoundSystem system) {
         return system.rounds().stream()
-                .map(round -> new Report.RoundReport(round.name(), ApiTypeFactory.place(className, round.where())))
+                .map(round -> new Report.RoundReport(round.name(), Place.of(className, round.where())))
                 .toList();
     }
 
@@ -169,7 +175,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         notes.addAll(SpecificationNotes.singleGoodRounds(
                 model.selected(), ResultVerdicts.claimsWith(claims, Verdict.Refuted.class::isInstance)));
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
-                .filter(any -> setup.inference() != VerificationBackend.InferenceMode.OTHERS_GIVEN)
+                .filter(any -> setup.inference() != InferenceMode.OTHERS_GIVEN)
                 .ifPresent(notes::add);
         if (stopped > 0) {
             notes.add(stopped + (stopped == 1 ? " solver call" : " solver calls")
@@ -198,10 +204,20 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
 
     /** Static, so that a report holds on to no solver. */
     private static Supplier<Report> withoutInference(
-            Protocol<?> protocol, Set<String> claims, VerificationBackend.Setup setup) {
-        Verifier verifier =
-                new Verifier(setup.options(), Progress.none(), setup.reader(), setup.store()).inferring(false);
-        Memo<Set<String>, Report> once = new Memo<>(asked -> verifier.verify(protocol, asked));
+            Protocol<?> protocol, Set<String> claims, VerificationSetup setup) {
+        VerificationSetup stated = new VerificationSetup(
+                setup.options(),
+                Progress.none(),
+                setup.reader(),
+                setup.store(),
+                Optional.empty(),
+                InferenceMode.OFF,
+                Optional.empty());
+        Memo<Set<String>, Report> once = new Memo<>(asked -> {
+            try (VerificationScheduler scheduler = stated.scheduler()) {
+                return Verifications.verify(protocol, asked, stated, scheduler);
+            }
+        });
         return () -> once.of(claims);
     }
 

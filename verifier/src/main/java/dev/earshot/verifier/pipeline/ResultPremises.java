@@ -8,11 +8,10 @@ import dev.earshot.specs.lockstep.Telling;
 import dev.earshot.specs.lockstep.ToldResults;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.results.ClaimsOnOutputs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -171,7 +170,7 @@ final class ResultPremises {
     /** Step claims that imply irrevocability together with the known ones, of which none can be spared. */
     private static List<String> missingInOtherWords(ClaimsOnOutputs onOutputs, Set<String> known) {
         List<String> needed = onOutputs.all().stream()
-                .filter(claim -> claim.kind() == StatedClaim.Kind.STEP && !known.contains(claim.name()))
+                .filter(claim -> claim.kind() == GuidedClaim.Kind.STEP && !known.contains(claim.name()))
                 .map(GuidedClaim::name)
                 .collect(Collectors.toCollection(ArrayList::new));
         Predicate<String> isTaken = name -> known.contains(name) || needed.contains(name);

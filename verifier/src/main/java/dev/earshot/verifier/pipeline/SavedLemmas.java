@@ -1,19 +1,19 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.inference.lemmas.LemmaText;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.inference.search.RestoredLemmas;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.lemmas.LemmaText;
+import dev.earshot.verifier.infer.search.InvariantSearch;
+import dev.earshot.verifier.infer.search.RestoredLemmas;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.proof.LemmaSampling;
 import dev.earshot.verifier.pipeline.proof.LostProofs;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.store.LemmaDirectory;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

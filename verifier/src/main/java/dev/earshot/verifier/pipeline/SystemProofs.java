@@ -1,10 +1,10 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.infer.search.InvariantSearch;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,13 +3,12 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +43,7 @@ record UnexaminedClaims(Set<String> names, String why, Set<String> unexecuted) {
                 .map(ClaimReport::name)
                 .filter(runs.broken()::containsKey)
                 .min(Comparator.comparing(auxiliary::contains));
-        if (refuted.isEmpty() || context.inference != VerificationBackend.InferenceMode.PROVE) {
+        if (refuted.isEmpty() || context.inference != InferenceMode.PROVE) {
             return NONE;
         }
         Set<String> examined = decisions.failed(context.options).keySet().stream()
@@ -69,8 +68,8 @@ record UnexaminedClaims(Set<String> names, String why, Set<String> unexecuted) {
 
     private static boolean needsNoInvariants(ProofObligation obligation) {
         return obligation.alternatives().isEmpty()
-                || obligation.kind() == Obligation.Kind.ENFORCED
-                || obligation.kind() == Obligation.Kind.POSSIBLE;
+                || obligation.kind() == ProofObligation.Kind.ENFORCED
+                || obligation.kind() == ProofObligation.Kind.POSSIBLE;
     }
 
     private static boolean isOpen(Verdict verdict) {

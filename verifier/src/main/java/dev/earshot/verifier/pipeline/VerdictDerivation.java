@@ -1,26 +1,23 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.scope.VerdictScope;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.refute.Culprits;
+import dev.earshot.verifier.verdict.VerdictScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,7 +85,7 @@ final class VerdictDerivation {
                         new ObligationDecision(
                                 new ObligationReport(
                                         obligation.name() + ", by the proof of " + part,
-                                        ApiTypeFactory.place(className, obligation.where()),
+                                        Place.of(className, obligation.where()),
                                         ObligationDecision.proved(system),
                                         0,
                                         Duration.ZERO,
@@ -131,7 +128,7 @@ final class VerdictDerivation {
                 decided.keySet().stream()
                         .filter(each -> !standsAlone)
                         .filter(each -> each.isFoundation()
-                                || (each.kind() == Obligation.Kind.POSSIBLE
+                                || (each.kind() == ProofObligation.Kind.POSSIBLE
                                         && system.assumptions().stream()
                                                 .anyMatch(it -> it.name().equals(each.claim()))))
                         .toList());
@@ -142,7 +139,7 @@ final class VerdictDerivation {
         Support support = support(claim, Kind.PROPERTY);
         return (claim.equals(Obligations.DEFINEDNESS) || !support.own().isEmpty())
                 && support.all()
-                        .allMatch(each -> each.kind() == Obligation.Kind.POSSIBLE
+                        .allMatch(each -> each.kind() == ProofObligation.Kind.POSSIBLE
                                 || decision(each).isProved());
     }
 
@@ -188,7 +185,7 @@ final class VerdictDerivation {
         system.claims().forEach(claim -> claims.add(report(claim, kind(claim))));
         for (GoodRoundChain chain : system.terminations()) {
             VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
-            claims.add(report(chain.name(), Kind.TERMINATION, ApiTypeFactory.place(className, chain.where()), scope));
+            claims.add(report(chain.name(), Kind.TERMINATION, Place.of(className, chain.where()), scope));
         }
         return claims;
     }
@@ -197,7 +194,7 @@ final class VerdictDerivation {
         List<Sequent> own = sequents(claim.name());
         VerdictScope scope =
                 kind == Kind.ASSUMPTION ? scopes.ofAssumption(own, smallestGroup(claim.name())) : scopes.ofRuns(own);
-        return report(claim.name(), kind, ApiTypeFactory.place(className, claim.where()), scope);
+        return report(claim.name(), kind, Place.of(className, claim.where()), scope);
     }
 
     /** The kind of a stated claim, as reports name it. */
@@ -209,7 +206,7 @@ final class VerdictDerivation {
         return claim.isLemma() ? Kind.LEMMA : kind(claim.kind());
     }
 
-    private static Kind kind(StatedClaim.Kind kind) {
+    private static Kind kind(GuidedClaim.Kind kind) {
         return switch (kind) {
             case INVARIANT, INVARIANT_SINCE_START -> Kind.INVARIANT;
             case PROPERTY, PROPERTY_SINCE_START -> Kind.PROPERTY;
@@ -319,7 +316,7 @@ final class VerdictDerivation {
 
     /** An invariant that fails initially can make proofs from it vacuous. Its failure is the cause, and stays. */
     private Support withoutEchoes(Support support) {
-        if (support.all().noneMatch(it -> it.kind() == Obligation.Kind.INITIAL && isFailed(it) && !hasProof(it))) {
+        if (support.all().noneMatch(it -> it.kind() == ProofObligation.Kind.INITIAL && isFailed(it) && !hasProof(it))) {
             return support;
         }
         Predicate<ProofObligation> stays =
@@ -358,7 +355,7 @@ final class VerdictDerivation {
         if (first instanceof Verdict.Unknown one && second instanceof Verdict.Unknown other) {
             return new Verdict.Unknown(
                     one.why(),
-                    one.held().flatMap(held -> other.held().map(it -> ApiTypeFactory.meet(held, it))),
+                    one.held().flatMap(held -> other.held().map(it -> held.meet(it))),
                     one.leaf(),
                     one.hint());
         }

@@ -2,30 +2,31 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.OmittedRounds;
+import dev.earshot.specs.engine.loading.OmittedRounds;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.attempts.Attempt;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
-import dev.earshot.verifier.independence.TranslationCache;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.results.ClaimsOnOutputs;
+import dev.earshot.verifier.explore.independence.TranslationCache;
+import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.smt.Certificate;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.OutputReading;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.results.ClaimsOnOutputs;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.prove.smt.Certificate;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ import java.util.function.Function;
 final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Set<String> asked;
-    private final VerificationBackend.Setup setup;
+    private final VerificationSetup setup;
     private final VerificationScheduler scheduler;
     private final TaskResultCache results;
     private final ReportAssembler<P> reports;
@@ -54,14 +55,14 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
 
     /** A verification of these claims, or of all if none is named. */
     VerificationPipeline(
-            Protocol<P> protocol, Set<String> asked, VerificationBackend.Setup setup, VerificationScheduler scheduler) {
+            Protocol<P> protocol, Set<String> asked, VerificationSetup setup, VerificationScheduler scheduler) {
         this(protocol, asked, setup, scheduler, false, new LinkedHashMap<>());
     }
 
     private VerificationPipeline(
             Protocol<P> protocol,
             Set<String> asked,
-            VerificationBackend.Setup setup,
+            VerificationSetup setup,
             VerificationScheduler scheduler,
             boolean isPart,
             Map<ProofObligation, Certificate> certificates) {
@@ -76,7 +77,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     }
 
     /** The store as one verification sees it: nothing is stored once a task may have been cut short. */
-    static TaskResultCache results(VerificationBackend.Setup setup, VerificationScheduler scheduler) {
+    static TaskResultCache results(VerificationSetup setup, VerificationScheduler scheduler) {
         return new TaskResultCache(
                 setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0, scheduler.attempts());
     }
@@ -211,7 +212,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     }
 
     private boolean areOthersGiven() {
-        return setup.inference() == VerificationBackend.InferenceMode.OTHERS_GIVEN && !asked.isEmpty();
+        return setup.inference() == InferenceMode.OTHERS_GIVEN && !asked.isEmpty();
     }
 
     /** A claim that is taken as given has no verdict, unless a run breaks it. */

@@ -2,13 +2,12 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.counterexample.runs.WitnessRuns;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.store.StoredRun;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.pipeline.runs.WitnessRuns;
+import dev.earshot.verifier.prove.cache.StoredRun;
+import dev.earshot.verifier.prove.session.Workers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class WitnessSearches<P extends RoundProcess<?, ?>> {
         this.context = proofs.context();
         this.isThorough = proofs.isAllProved();
         for (GuidedClaim claim : context.system.claims()) {
-            if (claim.kind() == StatedClaim.Kind.REACHABLE) {
+            if (claim.kind() == GuidedClaim.Kind.REACHABLE) {
                 reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isThorough)));
             }
         }

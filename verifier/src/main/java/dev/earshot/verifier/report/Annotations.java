@@ -32,7 +32,7 @@ final class Annotations {
                         reports.sources(),
                         reports.sources().shown(place, report),
                         report.protocol() + " claims nothing",
-                        ClaimAccounting.nothingClaimed(report)));
+                        report.details().nothingClaimed()));
             }
             RootCauses causes = RootCauses.of(report);
             for (ClaimReport claim : causes.causes()) {

@@ -1,13 +1,13 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.scope.Premise;
-import dev.earshot.verifier.scope.VerdictScope;
+import dev.earshot.verifier.verdict.Premise;
+import dev.earshot.verifier.verdict.VerdictScope;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

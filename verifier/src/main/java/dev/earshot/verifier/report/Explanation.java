@@ -1,6 +1,5 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Place;
@@ -8,8 +7,9 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.report.diagram.RunTable;
 import dev.earshot.verifier.report.launch.LauncherScript;
+import dev.earshot.verifier.verdict.Diagnosis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

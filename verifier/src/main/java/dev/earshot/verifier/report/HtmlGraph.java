@@ -1,9 +1,7 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.Sha256;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -49,12 +47,7 @@ final class HtmlGraph {
 
     /** What a content security policy calls this script. */
     static String policy() {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(SCRIPT.getBytes(StandardCharsets.UTF_8));
-            return "script-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JVM has SHA-256", e);
-        }
+        return "script-src 'sha256-" + Base64.getEncoder().encodeToString(Sha256.of(SCRIPT)) + "'";
     }
 
     /** Layers below each other, each in as many rows as it takes. */

@@ -7,7 +7,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +75,7 @@ final class HtmlProtocol {
 
     private void refusals() {
         if (ClaimAccounting.claimsNothing(report)) {
-            page.element("p", ClaimAccounting.nothingClaimed(report), "class", "finding refuted")
+            page.element("p", report.details().nothingClaimed(), "class", "finding refuted")
                     .line();
         }
         if (!report.refusals().isEmpty()) {

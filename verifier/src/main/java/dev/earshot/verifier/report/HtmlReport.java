@@ -1,10 +1,10 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.account.ClaimStatus;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.verdict.account.ClaimStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -3,14 +3,14 @@ package dev.earshot.verifier.report;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
@@ -19,10 +19,10 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
+import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,16 +74,16 @@ final class JsonReport {
             return fields;
         }));
         if (ClaimAccounting.claimsNothing(report)) {
-            node.put("nothingClaimed", ClaimAccounting.nothingClaimed(report));
+            node.put("nothingClaimed", report.details().nothingClaimed());
         }
-        if (!ClaimAccounting.leftOut(report).isEmpty()) {
-            node.set("leftOut", JsonTrees.array(ClaimAccounting.leftOut(report), JsonTrees::string));
+        if (!report.details().leftOut().isEmpty()) {
+            node.set("leftOut", JsonTrees.array(report.details().leftOut(), JsonTrees::string));
         }
         if (!report.inferred().isEmpty()) {
             node.set("inferred", JsonTrees.array(report.inferred(), JsonTrees::string));
         }
         node.set("notes", JsonTrees.array(report.notes(), JsonTrees::string));
-        List<LivenessRequirements> liveness = ClaimAccounting.liveness(report);
+        List<LivenessRequirements> liveness = report.details().liveness();
         if (!liveness.isEmpty()) {
             node.set("progress", JsonTrees.array(liveness, JsonReport::progress));
             node.set(
@@ -131,9 +131,9 @@ final class JsonReport {
         return node;
     }
 
-    @SuppressWarnings("deprecation")
+    /** The largest n such that the claim holds for all n from 2 up to it; 1 if none is known. */
     private static int heldUpTo(Verdict.Unknown unknown) {
-        return unknown.heldUpTo();
+        return unknown.held().filter(it -> it.from() <= 2).map(Verdict.Held::to).orElse(1);
     }
 
     private static ObjectNode validation(Report.Validation validation) {

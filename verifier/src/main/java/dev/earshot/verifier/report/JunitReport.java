@@ -42,7 +42,7 @@ final class JunitReport {
             return Optional.of(error("the code can be read", new Problem(Kind.ERROR, "refused", first, all)));
         }
         if (ClaimAccounting.claimsNothing(report)) {
-            String text = ClaimAccounting.nothingClaimed(report);
+            String text = report.details().nothingClaimed();
             return Optional.of(error("something is claimed", new Problem(Kind.ERROR, "nothing_claimed", text, text)));
         }
         return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.XmlText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
@@ -19,7 +20,7 @@ final class Markup {
         out.append('<').append(name);
         for (int i = 0; i < attributes.length; i += 2) {
             out.append(' ').append(attributes[i]).append("=\"");
-            escape(attributes[i + 1], true);
+            out.append(XmlText.attribute(attributes[i + 1]));
             out.append('"');
         }
         out.append('>');
@@ -37,7 +38,7 @@ final class Markup {
 
     /** A text, escaped. */
     Markup text(String text) {
-        escape(text, false);
+        out.append(XmlText.content(text));
         return this;
     }
 
@@ -56,31 +57,6 @@ final class Markup {
     Markup raw(String markup) {
         out.append(markup);
         return this;
-    }
-
-    private void escape(String text, boolean inAttribute) {
-        text.codePoints().forEach(c -> {
-            switch (c) {
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '&' -> out.append("&amp;");
-                case '"' -> out.append("&quot;");
-                case '\n' -> out.append(inAttribute ? "&#10;" : "\n");
-                case '\t' -> out.append(inAttribute ? "&#9;" : "\t");
-                default -> {
-                    if (isAllowed(c)) {
-                        out.appendCodePoint(c);
-                    } else {
-                        out.append("\\u%04x".formatted(c));
-                    }
-                }
-            }
-        });
-    }
-
-    /** The Char of XML 1.0, less the control characters that HTML forbids besides. */
-    private static boolean isAllowed(int c) {
-        return c >= 0x20 && c < 0x7f || c >= 0xa0 && c <= 0xd7ff || c >= 0xe000 && (c & 0xfffe) != 0xfffe;
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.diagram.RunPage;
-import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.StepRange;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.report.diagram.RunPage;
+import dev.earshot.verifier.report.diagram.RunView;
+import dev.earshot.verifier.report.diagram.StepRange;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.diagram.RunTable;
+import dev.earshot.verifier.report.diagram.RunTable;
 import org.jspecify.annotations.NullMarked;
 
 /**

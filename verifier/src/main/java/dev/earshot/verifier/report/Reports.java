@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.WholeFiles;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -7,11 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -180,36 +177,12 @@ public final class Reports {
      * @throws IOException if it cannot be written; the message names the file
      */
     public void write(Format format, Path file) throws IOException {
-        String content = render(format);
-        Path target = file.toAbsolutePath();
-        Files.createDirectories(target.getParent());
-        Path unfinished = target.resolveSibling(
-                "." + target.getFileName() + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
-        try {
-            Files.writeString(unfinished, content, StandardOpenOption.CREATE_NEW);
-            try {
-                Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-            } catch (AtomicMoveNotSupportedException e) {
-                Files.move(unfinished, target, StandardCopyOption.REPLACE_EXISTING);
-            }
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
+        WholeFiles.replace(file, render(format));
     }
 
     /** Why a claim does not hold, as text of several lines; an empty string if it holds. */
     public static String explain(Report report, ClaimReport claim, Replays replays) {
         return Explanation.of(report, claim, replays);
-    }
-
-    /**
-     * The text report of one claim, without a command that replays its run.
-     *
-     * @deprecated use {@link #explain(Report, ClaimReport, Replays)}
-     */
-    @Deprecated(since = "0.2.0")
-    public static String explain(Report report, ClaimReport claim) {
-        return explain(report, claim, Replays.none());
     }
 
     /** Why an obligation of a claim is not met, as text of several lines; an empty string if it is. */

@@ -108,7 +108,7 @@ public final class RootCauses {
 
     /** Whether inference stopped at this claim. A lemma for it may close the others, so it comes first. */
     private boolean isOpenGoal(ClaimReport claim) {
-        return ClaimAccounting.inferred(report).flatMap(InferenceSummary::open).equals(Optional.of(claim.name()));
+        return report.details().inferred().flatMap(InferenceSummary::open).equals(Optional.of(claim.name()));
     }
 
     private static boolean follows(ClaimReport claim, ClaimReport cause) {

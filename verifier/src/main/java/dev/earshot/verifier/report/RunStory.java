@@ -4,17 +4,17 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.diagram.EarliestViolation;
-import dev.earshot.specs.diagram.ProcessStep;
-import dev.earshot.specs.diagram.RunStep;
-import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.ConsensusClaims;
 import dev.earshot.verifier.Place;
-import dev.earshot.verifier.VerificationBackend;
+import dev.earshot.verifier.bytecode.tracing.AssignmentLocator;
+import dev.earshot.verifier.report.diagram.EarliestViolation;
+import dev.earshot.verifier.report.diagram.ProcessStep;
+import dev.earshot.verifier.report.diagram.RunStep;
+import dev.earshot.verifier.report.diagram.RunView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -184,8 +184,12 @@ public final class RunStory {
     }
 
     private String place(BadAssignment bad) {
-        List<Place> lines = VerificationBackend.load()
-                .linesOfAssignment(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field());
+        List<Place> lines =
+                AssignmentLocator.find(protocol, trace.schedule().first(bad.rounds()), bad.process(), bad.field())
+                        .stream()
+                        .map(Place::of)
+                        .distinct()
+                        .toList();
         return lines.isEmpty()
                 ? run.steps().get(bad.rounds()).name() + ".update"
                 : lines.stream().map(Place::toString).collect(Collectors.joining(", "));

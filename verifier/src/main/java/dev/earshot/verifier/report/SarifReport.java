@@ -2,6 +2,7 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ClaimAccounting;
@@ -13,9 +14,6 @@ import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import dev.earshot.verifier.report.RootCauses.Consequence;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -50,7 +48,7 @@ final class SarifReport {
         SarifReport sarif = new SarifReport(reports);
         for (Report report : reports.worstFirst()) {
             sarif.add(report);
-            ClaimAccounting.liveness(report).forEach(liveness -> sarif.add(report, liveness));
+            report.details().liveness().forEach(liveness -> sarif.add(report, liveness));
         }
         ObjectNode root = JsonTrees.object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = root.putArray("runs").addObject();
@@ -96,7 +94,7 @@ final class SarifReport {
                             "A protocol that claims nothing",
                             "nothing was verified",
                             "Nest a Specification in the class, and state its claims there."),
-                    ClaimAccounting.nothingClaimed(report),
+                    report.details().nothingClaimed(),
                     "error",
                     location(report, new Place(report.className(), "", 0), null));
             fingerprint(result, report.className(), "");
@@ -299,13 +297,8 @@ final class SarifReport {
     /** The same for the same claim wherever its lines move. */
     private static void fingerprint(ObjectNode result, String className, String name) {
         String rule = result.getText("ruleId");
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest((rule + "\n" + className + "\n" + name).getBytes(StandardCharsets.UTF_8));
-            result.putObject("partialFingerprints")
-                    .put("earshotClaim/v1", HexFormat.of().formatHex(digest, 0, 16));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java has SHA-256", e);
-        }
+        byte[] digest = Sha256.of(rule + "\n" + className + "\n" + name);
+        result.putObject("partialFingerprints")
+                .put("earshotClaim/v1", HexFormat.of().formatHex(digest, 0, 16));
     }
 }

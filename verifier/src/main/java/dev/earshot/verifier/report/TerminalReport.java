@@ -5,7 +5,6 @@ import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +42,12 @@ public record TerminalReport(ReportStyle style, Replays replays) {
                 early.flatMap(run -> report.claims().stream().filter(run::isOf).findFirst());
         if (style.hasFormulas()) {
             return TextReport.summary(report, unverified, replays, shown, style)
-                    + ReportNotes.of(report.notes()).selfChecks();
+                    + report.details().notes().selfChecks();
         }
         RootCauses causes = RootCauses.of(report).in(style);
         List<String> notes = new ArrayList<>();
         LivenessRequirements.warningsOf(report).forEach(warning -> notes.add(warning.line()));
-        ReportNotes.of(report.notes()).forAuthors().forEach(note -> notes.add("note: " + note));
+        report.details().notes().forAuthors().forEach(note -> notes.add("note: " + note));
         if (TextReport.leavesFindingsOut(report, causes)
                 && causes.causes().stream().anyMatch(cause -> !(cause.verdict() instanceof Verdict.Refuted))) {
             notes.add("note: " + TextReport.MORE_FINDINGS);

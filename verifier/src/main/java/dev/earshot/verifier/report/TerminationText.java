@@ -1,12 +1,11 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.diagram.RunTable;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
+import dev.earshot.verifier.report.diagram.RunTable;
 import dev.earshot.verifier.report.launch.LauncherScript;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,7 +28,7 @@ public final class TerminationText {
 
     /** The answer on this claim, if it is a refuted termination that has one. */
     static Optional<TerminationDiagnosis> diagnosis(Report report, ClaimReport claim) {
-        return ClaimAccounting.terminations(report).stream()
+        return report.details().terminations().stream()
                 .filter(it -> it.claim().equals(claim.name()))
                 .findFirst();
     }

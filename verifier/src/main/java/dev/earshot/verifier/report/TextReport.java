@@ -1,6 +1,5 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.account.OverallOutcome;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
@@ -9,8 +8,8 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.scope.Premise;
+import dev.earshot.verifier.verdict.Premise;
+import dev.earshot.verifier.verdict.account.OverallOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,7 +51,7 @@ final class TextReport {
             text.append(explanations).append('\n');
         }
         verdicts(report, causes).forEach(line -> text.append(line).append('\n'));
-        List<String> notes = new ArrayList<>(ReportNotes.of(report.notes()).forAuthors());
+        List<String> notes = new ArrayList<>(report.details().notes().forAuthors());
         if (leavesFindingsOut(report, causes)) {
             notes.add(MORE_FINDINGS);
         }
@@ -182,7 +181,7 @@ final class TextReport {
     /** The lines that say that the code is refused, or claims nothing; empty otherwise. */
     static String unverified(Report report) {
         return ClaimAccounting.claimsNothing(report)
-                ? ClaimAccounting.nothingClaimed(report) + "\n"
+                ? report.details().nothingClaimed() + "\n"
                 : refusals(report.refusals());
     }
 
@@ -210,7 +209,7 @@ final class TextReport {
     }
 
     private static String closing(StringBuilder text, Report report, List<String> notes) {
-        List<LivenessRequirements> liveness = ClaimAccounting.liveness(report);
+        List<LivenessRequirements> liveness = report.details().liveness();
         if (!liveness.isEmpty()) {
             text.append('\n');
             liveness.forEach(

@@ -1,14 +1,11 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.plumbing.Sha256;
+import dev.earshot.specs.engine.plumbing.WholeFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -45,22 +42,10 @@ public final class KeptText {
     /** Stores a text atomically. A failed write is ignored. */
     public static void keep(Path place, String text) {
         try {
-            replace(place, text + sum(place, text));
+            WholeFiles.replace(place, text + sum(place, text));
         } catch (IOException e) {
             // an unstored result is recomputed; the answer does not depend on the cache
             return;
-        }
-    }
-
-    static void replace(Path place, String text) throws IOException {
-        Path unfinished = place.resolveSibling(
-                "." + place.getFileName() + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
-        Files.createDirectories(place.getParent());
-        try {
-            Files.writeString(unfinished, text, StandardOpenOption.CREATE_NEW);
-            Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
         }
     }
 
@@ -70,18 +55,6 @@ public final class KeptText {
 
     /** SHA-256, as 64 hexadecimal digits. */
     public static String hash(String text) {
-        return hex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(bytes);
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(text));
     }
 }

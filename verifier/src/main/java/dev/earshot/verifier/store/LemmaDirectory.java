@@ -1,7 +1,8 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.encoding.EncodedText;
+import dev.earshot.specs.engine.encoding.EncodedText;
+import dev.earshot.specs.engine.plumbing.WholeFiles;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -45,6 +46,6 @@ public record LemmaDirectory(Path path, boolean saves) {
 
     /** Replaces the algorithm's file atomically. */
     public void write(Protocol<?> protocol, String text) throws IOException {
-        KeptText.replace(file(protocol).toAbsolutePath(), text);
+        WholeFiles.replace(file(protocol), text);
     }
 }

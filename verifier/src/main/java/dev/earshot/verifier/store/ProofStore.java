@@ -1,8 +1,6 @@
 package dev.earshot.verifier.store;
 
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.specs.api.Internal;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -72,39 +69,37 @@ public final class ProofStore {
         return new ProofStore(Optional.empty(), 0, input -> false);
     }
 
-    /** The place of the obligation's proof; empty if nothing is kept in files. */
-    public Optional<Path> place(Obligation obligation, Settings settings) {
-        return new TaskResultCache(this, () -> false)
-                .ofProof(obligation.model(), settings, Patience.WHOLE)
-                .key()
-                .flatMap(this::place);
-    }
-
-    /** The effort of the proof that is kept at the place, if one is. */
-    public static OptionalLong effort(Path place) {
-        return KeptText.read(place).flatMap(text -> RecordCodec.read(TaskResultCache.Proof.class, text)).stream()
-                .mapToLong(TaskResultCache.Proof::effort)
-                .findFirst();
-    }
-
-    /** Keeps a proof. */
-    public static void keep(Path place, long effort) {
-        KeptText.keep(place, RecordCodec.write(new TaskResultCache.Proof(effort, 0)));
-    }
-
-    boolean isNone() {
+    /**
+     * Whether it keeps nothing.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isNone() {
         return folder.isEmpty() && capacity == 0;
     }
 
-    Predicate<Object> ignored() {
+    /**
+     * The inputs that keys leave out: none, unless a test plants that fault.
+     *
+     * @hidden
+     */
+    @Internal
+    public Predicate<Object> ignored() {
         return ignored;
     }
 
-    private Optional<Path> place(String key) {
+    Optional<Path> place(String key) {
         return folder.map(it -> it.resolve(key.substring(0, SHARD_DIGITS)).resolve(key));
     }
 
-    Optional<String> read(String key) {
+    /**
+     * The text that is kept under the key.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<String> read(String key) {
         synchronized (memory) {
             String known = memory.get(key);
             if (known != null) {
@@ -127,7 +122,13 @@ public final class ProofStore {
         }
     }
 
-    void write(String key, String text) {
+    /**
+     * Keeps the text, unless it is too large.
+     *
+     * @hidden
+     */
+    @Internal
+    public void write(String key, String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length <= MAX_RESULT_BYTES) {
             remember(key, text);
             place(key).ifPresent(place -> {

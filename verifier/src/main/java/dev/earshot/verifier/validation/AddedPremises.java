@@ -1,19 +1,18 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.OperationOrigin.Stage;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.OperationOrigin;
+import dev.earshot.verifier.prove.obligation.OperationOrigin.Stage;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -102,7 +101,7 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
     }
 
     private static boolean isAcrossRound(ProofObligation obligation) {
-        return obligation.kind() == Obligation.Kind.KEPT || obligation.kind() == Obligation.Kind.STEP;
+        return obligation.kind() == ProofObligation.Kind.KEPT || obligation.kind() == ProofObligation.Kind.STEP;
     }
 
     private static Set<Labelled> stated(RoundSystem system, List<GoodRoundChain.Link> links) {
@@ -129,7 +128,7 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
 
     /** Its formula has fresh variables each time, so only its name tells. */
     private static boolean isEnforced(RoundSystem system, ProofObligation obligation, Labelled hypothesis) {
-        return obligation.kind() == Obligation.Kind.ENFORCED
+        return obligation.kind() == ProofObligation.Kind.ENFORCED
                 && system.enforced().orElseThrow().name().equals(hypothesis.label());
     }
 }

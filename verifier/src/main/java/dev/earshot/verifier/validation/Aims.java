@@ -1,8 +1,8 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;

@@ -12,17 +12,16 @@ import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.formula.structure.Evaluator;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.structure.Value;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.Enforced;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -255,14 +254,14 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         }
 
         private void compare(GuidedClaim read, int index, Object id, BooleanSupplier code) {
-            Optional<StatedClaim.At> at = read.at(index);
+            Optional<GuidedClaim.At> at = read.at(index);
             if (at.isPresent()) {
                 compare("\"" + read.name() + "\"", at.get(), Map.of(), call(id, ""), code);
             }
         }
 
         private void compare(
-                String what, StatedClaim.At at, Map<Var, Value> variables, Call call, BooleanSupplier code) {
+                String what, GuidedClaim.At at, Map<Var, Value> variables, Call call, BooleanSupplier code) {
             List<Object> terms = List.of(at.formula(), at.defined());
             if (call.repeats(terms) || !comparison.affords(at.formula())) {
                 return;

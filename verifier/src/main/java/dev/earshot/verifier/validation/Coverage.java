@@ -1,16 +1,16 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.formula.structure.Evaluator;
-import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,11 +1,10 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -44,7 +43,7 @@ final class Moved {
         }
     }
 
-    private static Said said(StatedClaim.At at, UnaryOperator<Term> move) {
+    private static Said said(GuidedClaim.At at, UnaryOperator<Term> move) {
         return new Said(move.apply(at.formula()), move.apply(Definedness.faithful(at.defined())));
     }
 

@@ -4,25 +4,24 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.formula.structure.Evaluator;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.OperationOrigin.Stage;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tense;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.structure.Value;
+import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tense;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.obligation.OperationOrigin;
+import dev.earshot.verifier.prove.obligation.OperationOrigin.Stage;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +37,7 @@ import org.jspecify.annotations.NullMarked;
  * that comes to its {@link Stage}, also if the code then throws or overflows, and such a fault must falsify a goal.
  *
  * @param <P> the processes
- * @hidden
  */
-@Internal
 @NullMarked
 public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     /** One step is executed for so many cases of translation validation. */

@@ -1,11 +1,11 @@
 package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.PidMap;
-import dev.earshot.specs.types.ObjectReflection;
-import dev.earshot.specs.types.RecordReflection;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.values.CompositeValues;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.specs.engine.types.ObjectReflection;
+import dev.earshot.specs.engine.types.RecordReflection;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,19 +1,18 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.Coin;
-import dev.earshot.verifier.transition.Datum;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.InitialState;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.logic.formula.MailboxOperator;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.Coin;
+import dev.earshot.verifier.logic.transition.Datum;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.Enforced;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.InitialState;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -155,8 +154,8 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
             }
         }
 
-        void add(String what, CodePlace where, List<StatedClaim.At> readings, List<Var> variables) {
-            for (StatedClaim.At at : readings) {
+        void add(String what, CodePlace where, List<GuidedClaim.At> readings, List<Var> variables) {
+            for (GuidedClaim.At at : readings) {
                 add(what, Optional.of(where), at.round(), variables, at.formula());
                 for (Definedness each : at.defined()) {
                     add(what, at.round(), variables, each);

@@ -1,13 +1,13 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StateVariable;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.StateVariable;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

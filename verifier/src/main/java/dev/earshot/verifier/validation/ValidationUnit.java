@@ -1,10 +1,10 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.transition.Arrival;
-import dev.earshot.verifier.transition.Enforced;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Arrival;
+import dev.earshot.verifier.logic.transition.Enforced;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.Optional;
 
 /**

@@ -5,12 +5,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.verifier.formula.structure.EvaluationMeter;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.structure.EvaluationMeter;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,9 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * state is what the code has really made, and not what the reader takes a state to be. Use it on a deep stack.
  *
  * @param <P> the processes
- * @hidden
  */
-@Internal
 @NullMarked
 public final class WholeRunValidation<P extends RoundProcess<?, ?>> {
     /** So many times the effort may go into finding out whether a difference counts. */

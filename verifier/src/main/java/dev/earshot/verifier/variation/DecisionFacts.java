@@ -3,25 +3,24 @@ package dev.earshot.verifier.variation;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -63,7 +62,6 @@ public final class DecisionFacts {
         return Reader.create()
                 .read(protocol.fixed())
                 .read()
-                .map(TransitionSystem::model)
                 .flatMap(system -> system.variables().stream()
                         .filter(variable -> variable.name().equals("decision"))
                         .map(variable -> variable.functions())

@@ -8,12 +8,11 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.guards.Guard;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.variation.Weakening.Trial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -114,7 +113,7 @@ public final class GuardWeakening {
 
     /** What the specification says. An edit can change that without a call, as through a constant. */
     private List<String> statements(Protocol<?> of) {
-        RoundSystem system = reader.read(of).read().orElseThrow().model();
+        RoundSystem system = reader.read(of).read().orElseThrow();
         List<GuidedClaim> all = new ArrayList<>(system.claims());
         all.addAll(system.constraints());
         all.addAll(system.assumptions());
@@ -127,7 +126,7 @@ public final class GuardWeakening {
         }
         return all.stream()
                 .flatMap(claim -> claim.at().stream())
-                .flatMap(StatedClaim.At::terms)
+                .flatMap(GuidedClaim.At::terms)
                 .map(Object::toString)
                 .toList();
     }

@@ -3,8 +3,8 @@ package dev.earshot.verifier.variation;
 import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.engine.loading.RoundNames;
 import dev.earshot.specs.heardof.ValueFaults;
-import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Options;
@@ -13,30 +13,28 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ComposedPhase;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.VerdictScopeBuilder;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ComposedPhase;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.LateMessages.Monotone;
 import java.util.ArrayList;
@@ -127,7 +125,7 @@ public final class Lateness {
                                     .findFirst()
                                     .orElseThrow());
         }
-        Session session = new Session(reading.system().get().model(), prover);
+        Session session = new Session(reading.system().get(), prover);
         Optional<String> unfit = unfit(session);
         if (unfit.isPresent()) {
             return none(protocol, unfit.get());
@@ -192,7 +190,7 @@ public final class Lateness {
     /** Why a proof would say nothing. */
     private static Optional<String> unfit(Session session) {
         List<GuidedClaim> claims = session.model().claims().stream()
-                .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
+                .filter(claim -> claim.kind() != GuidedClaim.Kind.REACHABLE)
                 .toList();
         if (session.model().places().opening() > 0) {
             return Optional.of("the algorithm has opening rounds");
@@ -218,7 +216,7 @@ public final class Lateness {
         Set<Function> hearing =
                 Set.of(Vocabulary.HEARD, Vocabulary.SAFELY_HEARD, Vocabulary.ALIVE, Vocabulary.ALIVE_AFTER);
         return claim.at().stream()
-                .flatMap(StatedClaim.At::terms)
+                .flatMap(GuidedClaim.At::terms)
                 .anyMatch(term -> !Collections.disjoint(hearing, Rewriting.functions(term)));
     }
 
@@ -278,8 +276,8 @@ public final class Lateness {
             notes.addAll(verifier.validate(protocol, reading));
             new PremiseCheck<>(
                             protocol,
-                            reading.read().orElseThrow().model(),
-                            reading.system().orElseThrow().model(),
+                            reading.read().orElseThrow(),
+                            reading.system().orElseThrow(),
                             session.model(),
                             ofAll.inTime())
                     .unaltered()
@@ -326,7 +324,7 @@ public final class Lateness {
                 }
             }
             return session.proofObligations().stream()
-                    .filter(each -> each.kind() != Obligation.Kind.POSSIBLE)
+                    .filter(each -> each.kind() != ProofObligation.Kind.POSSIBLE)
                     // those of the newest late round fail soonest
                     .sorted(Comparator.comparing(
                             each -> each.round() != late.get(late.size() - 1).index()))

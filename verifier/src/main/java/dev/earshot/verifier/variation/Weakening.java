@@ -173,7 +173,12 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
         new SequenceSpecBuilder<>(spec)
                 .assume(
                         new Assumption<>(
-                                name, predicate.claim(), Optional.of(predicate), other.where(), other.rounds()),
+                                name,
+                                predicate.claim(),
+                                Optional.of(predicate),
+                                other.where(),
+                                other.rounds(),
+                                other.opening()),
                         true);
     }
 }

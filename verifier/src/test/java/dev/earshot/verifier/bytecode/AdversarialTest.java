@@ -86,8 +86,8 @@ class AdversarialTest {
     private void assertValid(Protocol<?> protocol, int cases) {
         Reading reading = Reader.create().read(protocol);
 
-        Validator.validate(protocol, reading.read().orElseThrow().model(), SEED, cases);
-        Validator.validate(protocol, reading.orElseThrow().model(), SEED, cases);
+        Validator.validate(protocol, reading.read().orElseThrow(), SEED, cases);
+        Validator.validate(protocol, reading.orElseThrow(), SEED, cases);
     }
 
     @Tag("medium")

@@ -2,13 +2,13 @@ package dev.earshot.verifier.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

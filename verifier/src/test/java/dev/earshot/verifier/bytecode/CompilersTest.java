@@ -48,7 +48,7 @@ class CompilersTest {
 
             assertThat(protocol.type()).isNotEqualTo(asBuilt.type());
             assertThat(text(reading)).isEqualTo(text(Reader.create().read(asBuilt)));
-            Validator.validate(protocol, reading.orElseThrow().model(), 3, 50);
+            Validator.validate(protocol, reading.orElseThrow(), 3, 50);
         }
     }
 
@@ -80,6 +80,6 @@ class CompilersTest {
         Reading reading = Reader.create().read(protocol);
 
         assertThat(text(reading)).contains("Returns.class (no line numbers: compile with -g) the assertion holds: ");
-        Validator.validate(protocol, reading.orElseThrow().model(), 3, 50);
+        Validator.validate(protocol, reading.orElseThrow(), 3, 50);
     }
 }

@@ -7,7 +7,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,6 @@ class CountOfTest {
     void what_is_counted_is_what_the_code_counts() {
         Protocol<Counting> protocol = Protocol.of(Counting::new);
 
-        Validator.validate(
-                protocol, Reader.create().read(protocol).read().orElseThrow().model(), SEED, 300);
+        Validator.validate(protocol, Reader.create().read(protocol).read().orElseThrow(), SEED, 300);
     }
 }

@@ -58,7 +58,7 @@ class HiddenEffectsTest {
         var system = Reader.create().read(protocol).orElseThrow();
 
         assertThat(system.rounds().get(0).defined()).isEmpty();
-        Validator.validate(protocol, system.model(), 1, 30);
+        Validator.validate(protocol, system, 1, 30);
     }
 
     @ParameterizedTest
@@ -92,8 +92,7 @@ class HiddenEffectsTest {
                 .replace("CLAIM", "true");
         Protocol<?> protocol = Protocol.of(load(text), Map.of());
 
-        Validator.validate(
-                protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 30);
+        Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 30);
     }
 
     @Test

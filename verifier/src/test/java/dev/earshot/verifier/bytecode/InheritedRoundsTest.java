@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundRelation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ class InheritedRoundsTest {
 
         assertThat(reading.refusals()).isEmpty();
         assertThat(protocol.rounds()).map(Class::getSimpleName).containsExactly(order.split(" "));
-        assertThat(reading.system().orElseThrow().model().rounds())
+        assertThat(reading.system().orElseThrow().rounds())
                 .map(RoundRelation::name)
                 .containsExactly(order.split(" "));
     }

@@ -3,10 +3,10 @@ package dev.earshot.verifier.bytecode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +72,7 @@ class LargeCodeTest {
     private void assertLinear(String statements, int partsPerBranch) {
         Protocol<?> protocol = generated(statements);
 
-        RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).orElseThrow();
 
         assertThat(DeepStack.call(() -> size(system))).isLessThan(partsPerBranch * branches());
         Validator.validate(protocol, system, 5, 10);

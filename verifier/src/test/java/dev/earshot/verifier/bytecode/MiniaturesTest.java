@@ -15,10 +15,8 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.guards.MiniatureProtocol;
 import dev.earshot.verifier.bytecode.interpretation.Constants;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,8 +164,7 @@ class MiniaturesTest {
     }
 
     private static List<MiniatureProtocol> scaled(Protocol<?> protocol) {
-        return MiniatureProtocol.scaled(
-                protocol, ReadingTrace.of(Reader.create().read(protocol).notes()));
+        return MiniatureProtocol.scaled(protocol, Reader.create().read(protocol).trace());
     }
 
     private static Object staticField(Class<?> type, String name) {
@@ -226,7 +223,7 @@ class MiniaturesTest {
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.notes()).anyMatch(note -> note.endsWith("2 for 400 cannot be made or read"));
-        assertThat(ReportNotes.of(report.notes()).forAuthors())
+        assertThat(report.details().notes().forAuthors())
                 .singleElement()
                 .asString()
                 .matches(

@@ -72,6 +72,6 @@ class NewerLanguageTest {
         Reading reading = Reader.create().read(protocol);
 
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(protocol, reading.orElseThrow().model(), 9, 300);
+        Validator.validate(protocol, reading.orElseThrow(), 9, 300);
     }
 }

@@ -19,7 +19,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.validation.Validator;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -155,8 +155,7 @@ class PartsTest {
     }
 
     private static void validate() {
-        Validator.validate(
-                PARTS, Reader.create().read(PARTS).read().orElseThrow().model(), SEED, CASES);
+        Validator.validate(PARTS, Reader.create().read(PARTS).read().orElseThrow(), SEED, CASES);
     }
 
     @Tag("medium")

@@ -45,7 +45,7 @@ class ReaderMutationTest {
     private static boolean isFound(ReaderMutants.Misread wrong) {
         Validator<?> validator = new Validator<>(
                 wrong.protocol(),
-                wrong.reading().read().orElseThrow().model(),
+                wrong.reading().read().orElseThrow(),
                 wrong.reading().constants(),
                 SEED);
         try {
@@ -63,8 +63,7 @@ class ReaderMutationTest {
         ReaderMutants.Misread right = ReaderMutants.right();
 
         assertThat(right.reading().refusals()).isEmpty();
-        Validator.validate(
-                right.protocol(), right.reading().read().orElseThrow().model(), SEED, FEW);
+        Validator.validate(right.protocol(), right.reading().read().orElseThrow(), SEED, FEW);
     }
 
     @Test

@@ -59,8 +59,8 @@ class ReadingTest {
         Reading reading = Reader.create().read(protocol);
 
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(protocol, reading.read().orElseThrow().model(), SEED, cases);
-        Validator.validate(protocol, reading.orElseThrow().model(), SEED, cases);
+        Validator.validate(protocol, reading.read().orElseThrow(), SEED, cases);
+        Validator.validate(protocol, reading.orElseThrow(), SEED, cases);
     }
 
     @ParameterizedTest

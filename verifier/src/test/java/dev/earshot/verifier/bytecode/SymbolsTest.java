@@ -7,8 +7,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.validation.Validator;
 import java.util.Arrays;
 import java.util.List;
@@ -82,8 +82,7 @@ class SymbolsTest {
 
     @Test
     void every_symbol_of_the_state_has_a_name_of_its_own_at_every_moment() {
-        RoundSystem system =
-                Reader.create().read(Protocol.of(Called::new)).orElseThrow().model();
+        RoundSystem system = Reader.create().read(Protocol.of(Called::new)).orElseThrow();
 
         assertThat(system.variables().stream()
                         .flatMap(variable -> variable.layout().functions().stream())
@@ -98,7 +97,6 @@ class SymbolsTest {
     void components_of_all_names_are_read_as_they_are() {
         Protocol<Called> protocol = Protocol.of(Called::new);
 
-        Validator.validate(
-                protocol, Reader.create().read(protocol).read().orElseThrow().model(), SEED, 200);
+        Validator.validate(protocol, Reader.create().read(protocol).read().orElseThrow(), SEED, 200);
     }
 }

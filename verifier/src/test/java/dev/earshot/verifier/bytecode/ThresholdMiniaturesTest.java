@@ -11,7 +11,6 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Outcome;
 import dev.earshot.verifier.bytecode.guards.MiniatureProtocol;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
@@ -36,7 +35,7 @@ class ThresholdMiniaturesTest {
     }
 
     private static ReadingTrace trace(Protocol<?> protocol) {
-        return ReadingTrace.of(Reader.create().read(protocol).notes());
+        return Reader.create().read(protocol).trace();
     }
 
     private static Report verified(String name) {
@@ -44,7 +43,7 @@ class ThresholdMiniaturesTest {
     }
 
     private static List<String> onUnreached(Report report) {
-        return ReportNotes.of(report.notes()).forAuthors().stream()
+        return report.details().notes().forAuthors().stream()
                 .filter(note -> note.contains("validated"))
                 .toList();
     }
@@ -108,7 +107,7 @@ class ThresholdMiniaturesTest {
     private static List<Outcome> reached(MiniatureProtocol miniature, List<Outcome> outcomes) {
         MiniatureProtocol.Loaded copy = miniature.load().orElseThrow();
         Reading reading = Reader.create().read(copy.protocol());
-        Validator.validate(copy.protocol(), reading.read().orElseThrow().model(), 1, 5);
+        Validator.validate(copy.protocol(), reading.read().orElseThrow(), 1, 5);
         return outcomes.stream().filter(it -> copy.probes().reached(it) > 0).toList();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.verifier.explore.ReferenceExplorer.Keeps;
-import dev.earshot.verifier.independence.ConditionFacts;
+import dev.earshot.verifier.explore.independence.ConditionFacts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

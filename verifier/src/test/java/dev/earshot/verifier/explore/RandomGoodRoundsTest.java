@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis.Answer;
 import dev.earshot.verifier.explore.search.GoodRoundSearches;
 import dev.earshot.verifier.explore.search.LassoCheck;
 import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.Trial;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.TerminationDiagnosis.Answer;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.answer.Exploration;
-import dev.earshot.verifier.independence.Phases;
-import dev.earshot.verifier.independence.TimestampAbstraction;
+import dev.earshot.verifier.explore.independence.Phases;
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

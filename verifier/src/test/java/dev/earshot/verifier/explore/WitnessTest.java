@@ -9,14 +9,12 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 @ArchTag("medium")
-@AnalyzeClasses(
-        packages = {"dev.earshot.verifier.explore", "dev.earshot.verifier.independence"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.earshot.verifier.explore", importOptions = ImportOption.DoNotIncludeTests.class)
 class WitnessTest {
     @ArchTest
     static final ArchRule exploration_is_independent_of_what_it_is_a_witness_for = noClasses()
             .that()
-            .resideInAnyPackage("dev.earshot.verifier.explore..", "dev.earshot.verifier.independence")
+            .resideInAPackage("dev.earshot.verifier.explore..")
             // what shows from the relation that phases are used as clocks only
             .and()
             .haveNameNotMatching(
@@ -25,12 +23,12 @@ class WitnessTest {
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.explore..",
-                    "dev.earshot.verifier.independence",
                     // it inserts probes into class files, and translates nothing
                     "dev.earshot.verifier.bytecode.tracing",
-                    "dev.earshot.verifier.graph",
-                    "dev.earshot.verifier.diagnosis",
+                    "dev.earshot.verifier.logic.graph",
+                    "dev.earshot.verifier.verdict",
                     "dev.earshot.specs..",
                     "org.jspecify..",
+                    "org.objectweb.asm..",
                     "java..");
 }

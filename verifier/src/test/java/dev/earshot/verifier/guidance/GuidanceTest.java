@@ -16,31 +16,32 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.classes.Refusal;
-import dev.earshot.verifier.diagnosis.advice.NextStatement;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.WitnessInstantiation;
-import dev.earshot.verifier.reduction.encoding.EncodingFeature;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.WitnessInstantiation;
+import dev.earshot.verifier.pipeline.advice.NextStatement;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.reduction.Tier;
+import dev.earshot.verifier.prove.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.SearchResult;
+import dev.earshot.verifier.prove.smt.Settings;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -154,7 +155,7 @@ class GuidanceTest {
     }
 
     private static RoundSystem read(Protocol<?> protocol) {
-        return Reader.create().read(protocol).system().orElseThrow().model();
+        return Reader.create().read(protocol).system().orElseThrow();
     }
 
     private static RoundSystem flag(Specification<Flag> claims) {
@@ -179,8 +180,15 @@ class GuidanceTest {
     /** Without the strategy that needs no guidance for these small examples. */
     private Outcome byPatterns(RoundSystem system, String name) {
         Sequent sequent = obligation(system, name).alternatives().get(0);
-        List<ProofStrategy> strategies = ProofStrategy.TABLE.stream()
-                .filter(it -> !it.encoding().has(EncodingFeature.BY_MODELS))
+        ProofStrategy fromAllPremises = new ProofStrategy(
+                "from-all",
+                ProofStrategy.Stage.LAST,
+                Tier.EAGER,
+                ProofStrategy.Premises.ALL,
+                ProofStrategy.CaseSplitting.SPLIT);
+        List<ProofStrategy> strategies = Stream.concat(
+                        ProofStrategy.TABLE.stream().filter(it -> !it.encoding().has(EncodingFeature.BY_MODELS)),
+                        Stream.of(fromAllPremises))
                 .toList();
         return new ProofSearch.Goal(prover, sequent, strategies)
                 .prove(prover.searched(List.of(sequent), 1).get(0), Prover.Patience.WHOLE);
@@ -413,7 +421,7 @@ class GuidanceTest {
         assertThat(byPatterns(poll(Poll::tallies), "Tally keeps: an option has a fifth"))
                 .isInstanceOf(Outcome.Unknown.class);
         assertThat(Obligations.of(guided))
-                .filteredOn(each -> each.kind() == Obligation.Kind.KEPT)
+                .filteredOn(each -> each.kind() == ProofObligation.Kind.KEPT)
                 .hasSize(4)
                 .allSatisfy(each -> assertThat(byPatterns(guided, each.name())).isInstanceOf(Outcome.Proved.class));
     }

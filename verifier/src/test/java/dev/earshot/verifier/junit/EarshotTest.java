@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -15,6 +14,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.Samples;
+import dev.earshot.verifier.report.diagram.RunTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

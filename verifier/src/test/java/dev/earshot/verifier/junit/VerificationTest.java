@@ -3,8 +3,8 @@ package dev.earshot.verifier.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.report.Samples;
+import dev.earshot.verifier.report.diagram.RunTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

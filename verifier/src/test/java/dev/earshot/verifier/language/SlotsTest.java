@@ -9,7 +9,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.slots.Slots;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

@@ -14,7 +14,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -130,7 +130,7 @@ class SmallestTest {
     void any_number_is_read_as_a_rank() {
         Protocol<Tangled> protocol = Protocol.of(() -> new Tangled(0), claims(0));
 
-        RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).orElseThrow();
 
         assertThat(system.rounds().get(0).operators()).hasSize(4);
         assertThat(system.print()).contains("smallest(1){");

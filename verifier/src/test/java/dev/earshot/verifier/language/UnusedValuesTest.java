@@ -9,10 +9,10 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +55,7 @@ class UnusedValuesTest {
                                 after.forAll(p -> (p.sum.isPresent() ? p.sum.get() - 1 : otherwise) + 1 > 0)));
         Prover prover = new Prover(Settings.USUAL);
 
-        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow().model()).stream()
+        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
                         .allMatch(each -> prover.proveForAll(each.alternatives().get(0)) instanceof Outcome.Proved))
                 .isEqualTo(isInRange);
     }

@@ -20,7 +20,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -21,7 +21,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Expectation;
 import dev.earshot.verifier.junit.Verification;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.report.EarlyRefutation;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Replays;

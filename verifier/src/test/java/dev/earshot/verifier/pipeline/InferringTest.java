@@ -16,7 +16,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.junit.Expectation;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;

@@ -8,20 +8,21 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.inference.drafts.ByzantineBenOr;
+import dev.earshot.verifier.infer.drafts.ByzantineBenOr;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.StoredTerm;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.store.StoredTerm;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.RoundSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InvariantStrengtheningTest {
     private static final Protocol<Fuse> FUSE = Protocol.of(Fuse::new);
     private static final RoundSystem SYSTEM =
-            Reader.create().read(FUSE).system().orElseThrow().model();
+            Reader.create().read(FUSE).system().orElseThrow();
     private static final Term CALM = formula(g -> g.none(p -> p.armed || p.fired));
 
     private static Term formula(StateClaim<Fuse> claim) {
@@ -44,7 +45,6 @@ class InvariantStrengtheningTest {
                 .read(Protocol.of(Fuse::new, spec -> spec.invariant("any", claim)))
                 .system()
                 .orElseThrow()
-                .model()
                 .claims()
                 .get(0)
                 .at()
@@ -61,16 +61,15 @@ class InvariantStrengtheningTest {
     }
 
     private static SystemProofs<Fuse> proved(Protocol<Fuse> protocol, InferredLemmas lemmas) {
-        VerificationBackend.Setup setup = new VerificationBackend.Setup(
+        VerificationSetup setup = new VerificationSetup(
                 ToyBudget.options(),
                 Progress.none(),
                 Reader.create(),
                 ProofStore.none(),
                 Optional.empty(),
-                VerificationBackend.InferenceMode.PROVE,
+                InferenceMode.PROVE,
                 Optional.empty());
-        RoundSystem system =
-                Reader.create().read(protocol).system().orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).system().orElseThrow();
         try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
             ObligationContext<Fuse> stated = new ObligationContext<>(
                     protocol,

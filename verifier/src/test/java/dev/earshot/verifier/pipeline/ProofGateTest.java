@@ -12,19 +12,20 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.pipeline.crosscheck.CheckCoverage;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResult;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
 import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.TaskResultCache;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -150,13 +151,13 @@ class ProofGateTest {
                 Protocol.of(Fuse::new, spec -> spec.invariant("ever young", g -> g.forAll(p -> p.age == 0)));
         Options options = ToyBudget.options();
         ProofStore store = ProofStore.inMemory();
-        VerificationBackend.Setup setup = new VerificationBackend.Setup(
+        VerificationSetup setup = new VerificationSetup(
                 options,
                 Progress.none(),
                 Reader.create(),
                 store,
                 Optional.empty(),
-                VerificationBackend.InferenceMode.OFF,
+                InferenceMode.OFF,
                 Optional.empty());
         try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
             TaskResultCache forger = new TaskResultCache(store, () -> false);

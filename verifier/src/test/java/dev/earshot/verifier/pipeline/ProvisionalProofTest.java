@@ -3,7 +3,6 @@ package dev.earshot.verifier.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -11,28 +10,28 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.OperationOrigin;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
+import dev.earshot.verifier.refute.Counterexamples;
+import dev.earshot.verifier.refute.Culprits;
+import dev.earshot.verifier.refute.Instances;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,10 +119,9 @@ class ProvisionalProofTest {
     }
 
     private void assertOverruled() {
-        RoundSystem system =
-                Reader.create().read(protocol).system().orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).system().orElseThrow();
         ProofObligation planted = new ProofObligation(
-                Obligation.Kind.FOLLOWS,
+                ProofObligation.Kind.FOLLOWS,
                 "planted",
                 "planted",
                 system.rounds().get(0).where(),
@@ -167,8 +165,7 @@ class ProvisionalProofTest {
                     spec.property("some", g -> g.count(p -> p.x > 0) <= g.n());
                 }))
                 .system()
-                .orElseThrow()
-                .model();
+                .orElseThrow();
         Prover prover = new Prover(options.proving());
         List<String> kinds = new ArrayList<>();
         for (ProofObligation obligation : new Session(system, prover).proofObligations()) {

@@ -11,9 +11,9 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.scope.Premise;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.verdict.Premise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -85,7 +85,7 @@ class RenamedClaimsTest {
 
     /** What Earshot calls its own hypotheses and goals. */
     private static List<String> ownLabels() {
-        return Obligations.of(Reader.create().read(named(PLAIN)).orElseThrow().model()).stream()
+        return Obligations.of(Reader.create().read(named(PLAIN)).orElseThrow()).stream()
                 .flatMap(it -> it.alternatives().stream().limit(1))
                 .flatMap(it -> Stream.concat(it.hypotheses().stream(), Stream.of(it.goal())))
                 .map(Labelled::label)

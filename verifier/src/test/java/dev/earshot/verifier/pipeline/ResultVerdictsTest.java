@@ -21,7 +21,6 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.ClosingSentence;
 import java.util.List;
 import java.util.Optional;
@@ -196,7 +195,7 @@ class ResultVerdictsTest {
     }
 
     private static List<String> notes(Report report) {
-        return ReportNotes.of(report.notes()).forAuthors();
+        return report.details().notes().forAuthors();
     }
 
     private static List<ClaimReport> open(Report report) {

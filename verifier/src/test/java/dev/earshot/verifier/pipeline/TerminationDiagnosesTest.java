@@ -12,11 +12,9 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -24,6 +22,7 @@ import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.Trial;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -128,7 +127,7 @@ class TerminationDiagnosesTest {
     }
 
     private static TerminationDiagnosis answer(Protocol<?> protocol) {
-        return ClaimAccounting.terminations(verified(protocol)).get(0);
+        return verified(protocol).details().terminations().get(0);
     }
 
     private static <P extends Cautious> Protocol<P> claiming(Supplier<P> maker, int times) {
@@ -176,12 +175,14 @@ class TerminationDiagnosesTest {
         Report report = verified(claiming(Cautious::new, 2));
 
         assertThat(report.exitCode()).isZero();
-        assertThat(ClaimAccounting.terminations(report)).isEmpty();
+        assertThat(report.details().terminations()).isEmpty();
     }
 
     @Test
     void a_number_that_suffices_only_in_small_groups_is_not_called_proved() {
-        TerminationDiagnosis answer = ClaimAccounting.terminations(verified(claiming(SlowerIfLarge::new, 1)))
+        TerminationDiagnosis answer = verified(claiming(SlowerIfLarge::new, 1))
+                .details()
+                .terminations()
                 .get(0);
 
         assertThat(answer.isProved()).isFalse();

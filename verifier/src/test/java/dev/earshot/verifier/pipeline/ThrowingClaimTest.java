@@ -14,7 +14,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -11,8 +11,8 @@ import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.Optional;
 
 /** The verifier and the explorer with small budgets. A test plants a fault by overriding a method. */

@@ -16,13 +16,12 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.inference.auxiliary.AuxiliaryInvariants;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.Lateness;
 import java.nio.file.Files;
@@ -81,9 +80,7 @@ class ExtremeProtocolsTest {
                 Integer.getInteger("seeds.count", 100),
                 protocol -> {
                     Reading reading = Reader.create().read(protocol);
-                    reading.system()
-                            .map(TransitionSystem::model)
-                            .ifPresent(system -> checkPremises(protocol, reading, system));
+                    reading.system().ifPresent(system -> checkPremises(protocol, reading, system));
                 });
 
         assertThat(tally.get("steps")).isGreaterThan(50 * tally.get("protocols"));
@@ -124,11 +121,7 @@ class ExtremeProtocolsTest {
 
     private void checkPremises(Protocol<?> protocol, Reading reading, RoundSystem system) {
         int steps = new PremiseCheck<>(
-                        protocol,
-                        reading.read().orElseThrow().model(),
-                        reading.orElseThrow().model(),
-                        system,
-                        Obligations.of(system))
+                        protocol, reading.read().orElseThrow(), reading.orElseThrow(), system, Obligations.of(system))
                 .run(reading.constants(), 1, 2_000, () -> false);
         tally.merge("steps", steps, Integer::sum);
         tally.merge("protocols", 1, Integer::sum);
@@ -138,8 +131,7 @@ class ExtremeProtocolsTest {
         Reader reader = Reader.create();
         Reading reading = reader.read(protocol);
         Prover prover = new Prover(Settings.USUAL);
-        RoundSystem system = AuxiliaryInvariants.added(
-                reader, protocol, reading.orElseThrow().model(), prover);
+        RoundSystem system = AuxiliaryInvariants.added(reader, protocol, reading.orElseThrow(), prover);
         boolean isProved = Obligations.of(system).stream()
                 .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
         List<Integer> breaking = INPUTS.stream()

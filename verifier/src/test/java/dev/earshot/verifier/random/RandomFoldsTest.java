@@ -6,8 +6,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,8 +78,7 @@ class RandomFoldsTest {
         for (GeneratedProtocol subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
-                Optional<RoundSystem> system =
-                        Reader.create().read(protocol).read().map(TransitionSystem::model);
+                Optional<RoundSystem> system = Reader.create().read(protocol).read();
                 system.ifPresent(it -> Validator.validate(protocol, it, subject.seed(), 80));
                 read += system.isPresent() ? 1 : 0;
             } catch (AssertionError | RuntimeException failure) {

@@ -8,8 +8,7 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import dev.earshot.verifier.validation.WholeRunValidation;
 import java.nio.file.Files;
@@ -70,8 +69,7 @@ class RandomOwnersTest {
         for (GeneratedProtocol subject : subjects) {
             Protocol<?> protocol = Protocol.of(classes.loadClass(subject.name()), Map.of());
             try {
-                Optional<RoundSystem> system =
-                        Reader.create().read(protocol).read().map(TransitionSystem::model);
+                Optional<RoundSystem> system = Reader.create().read(protocol).read();
                 if (failsInARun(protocol, subject.seed())) {
                     faulty++;
                     assertThat(system.isEmpty())

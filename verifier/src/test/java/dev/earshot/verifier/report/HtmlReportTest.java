@@ -49,7 +49,7 @@ class HtmlReportTest {
     void a_run_shows_what_each_process_heard_and_changed() {
         assertThat(PAGE)
                 .contains("<mark>1 → <b>0</b></mark>", "<td>1 to all</td><td>p0 p2</td><td>got p0 p2; lost p1</td>")
-                .contains("class=\"box blamed\"", "✗ breaks \"agreement\" at p0 p1")
+                .contains("class=\"box blamed\"", "✗ breaks &quot;agreement&quot; at p0 p1")
                 .contains(">1 Vote</text>");
     }
 

@@ -2,8 +2,8 @@ package dev.earshot.verifier.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.report.diagram.RunTable;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -16,6 +16,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.Report.RoundReport;
+import dev.earshot.verifier.ToyDetails;
 import dev.earshot.verifier.Verdict;
 import java.time.Duration;
 import java.util.Arrays;
@@ -141,7 +142,6 @@ public final class Samples {
                 relations,
                 refusals,
                 claims,
-                notes,
                 refusals.isEmpty()
                         ? new Report.Validation(2000, 3, 148, 146, 1, List.of("Vote: !(x(q) = x(p))"), 0)
                         : Report.Validation.NONE,
@@ -154,7 +154,8 @@ public final class Samples {
                 0,
                 environment,
                 Optional.empty(),
-                Duration.ofMillis(3120));
+                Duration.ofMillis(3120),
+                ToyDetails.of(claims, notes));
     }
 
     /** Everything holds. */

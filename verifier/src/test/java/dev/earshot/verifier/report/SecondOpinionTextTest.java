@@ -17,7 +17,9 @@ class SecondOpinionTextTest {
                         new Opinion("initially: validity", Outcome.TRIVIAL, 0, "", List.of()),
                         new Opinion("validity", Outcome.CONFIRMED, 2, "", List.of()),
                         new Opinion("agreement", Outcome.CONFIRMED, 3, 1, "", List.of()),
-                        new Opinion("integrity", Outcome.NOT_CONFIRMED, 1, 1, "no answer within 120 s", List.of())));
+                        new Opinion("integrity", Outcome.NOT_CONFIRMED, 1, 1, "no answer within 120 s", List.of())),
+                0,
+                0);
 
         assertThat(TextReport.secondOpinion(opinion)).isEqualTo("""
                 second solver: cvc5 confirms 2 of 3 proofs, asked about 6 parts, 2 of them with quantifiers; \

@@ -2,10 +2,10 @@ package dev.earshot.verifier.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.report.diagram.RunTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,8 +58,7 @@ class TextReportTest {
                 .map(it ->
                         new Violation("all decide: all agree", it.where(), it.round(), it.witnesses(), it.falsePart()))
                 .orElseThrow();
-        Report report =
-                Samples.refuted(new Trace(run.schedule(), run.fields(), run.states(), java.util.Optional.of(link)));
+        Report report = Samples.refuted(run.withViolation(java.util.Optional.of(link)));
 
         assertThat(Reports.of(List.of(report)).text())
                 .contains("\n  \"all decide: all agree\" is false of p0 (x=0 decided=true decision=0) and p1 (");

@@ -17,9 +17,9 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.prove.cache.KeptProofs;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,11 +125,15 @@ class ProofStoreTest {
     private Path proof(Specification<Own> specification) {
         ProofObligation obligation = Obligations.of(Reader.create()
                         .read(Protocol.of(Own::new, specification))
-                        .orElseThrow()
-                        .model())
+                        .orElseThrow())
                 .get(0);
-        return ProofStore.in(folder)
-                .place(obligation.view(), ToyBudget.options(1).proving())
+        return place(obligation);
+    }
+
+    private Path place(ProofObligation obligation) {
+        ProofStore store = ProofStore.in(folder);
+        return store.place(
+                        KeptProofs.key(store, obligation, ToyBudget.options(1).proving()))
                 .orElseThrow();
     }
 
@@ -207,8 +211,8 @@ class ProofStoreTest {
         Path other = folder.resolve((name.startsWith("0") ? "1" : "0") + name.substring(1));
         Files.copy(file, other);
 
-        assertThat(ProofStore.effort(file)).isPresent();
-        assertThat(ProofStore.effort(other)).isEmpty();
+        assertThat(KeptProofs.effort(file)).isPresent();
+        assertThat(KeptProofs.effort(other)).isEmpty();
     }
 
     @Test
@@ -287,14 +291,9 @@ class ProofStoreTest {
         Reader.create()
                 .read(Protocol.of(Own::new, wrong))
                 .system()
-                .map(TransitionSystem::model)
                 .map(Obligations::of)
                 .orElseThrow()
-                .forEach(each -> ProofStore.keep(
-                        ProofStore.in(folder)
-                                .place(each.view(), options.proving())
-                                .orElseThrow(),
-                        1));
+                .forEach(each -> KeptProofs.plant(place(each)));
 
         assertThatThrownBy(() -> verify(wrong, options)).isInstanceOfSatisfying(Disagreement.class, disagreement -> {
             assertThat(disagreement.claim()).isEqualTo("agreement");
@@ -310,13 +309,9 @@ class ProofStoreTest {
             spec.property("there are less than a hundred", g -> g.n() < 100);
         });
         Options options = ToyBudget.options(1);
-        Reader.create().read(protocol).system().map(TransitionSystem::model).map(Obligations::of).orElseThrow().stream()
+        Reader.create().read(protocol).system().map(Obligations::of).orElseThrow().stream()
                 .filter(each -> each.claim().equals("nobody owes"))
-                .forEach(each -> ProofStore.keep(
-                        ProofStore.in(folder)
-                                .place(each.view(), options.proving())
-                                .orElseThrow(),
-                        1));
+                .forEach(each -> KeptProofs.plant(place(each)));
 
         Report report = new Verifier(options, Progress.none(), Reader.create(), ProofStore.in(folder)).verify(protocol);
 
@@ -337,22 +332,5 @@ class ProofStoreTest {
             assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);
         }
         assertThat(file).hasContent("no folder");
-    }
-
-    @Test
-    void the_fingerprint_of_the_prover_is_the_same_every_time() {
-        assertThat(ProverCode.fingerprint()).isPresent().isEqualTo(ProverCode.fingerprint());
-    }
-
-    @Test
-    void a_byte_anywhere_in_a_jar_changes_its_checksums() {
-        int length = (2 << 16) + 5;
-        byte[] usual = ProverCode.checksums(new byte[length]);
-        for (int at : new int[] {0, (1 << 16) - 1, 1 << 16, 2 << 16, length - 1}) {
-            byte[] changed = new byte[length];
-            changed[at] = 1;
-            assertThat(ProverCode.checksums(changed)).as("at %d", at).isNotEqualTo(usual);
-        }
-        assertThat(ProverCode.checksums(new byte[length + 1])).isNotEqualTo(usual);
     }
 }

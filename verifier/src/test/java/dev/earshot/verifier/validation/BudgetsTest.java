@@ -16,9 +16,9 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.structure.EvaluationMeter;
+import dev.earshot.verifier.logic.formula.structure.EvaluationMeter;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -110,7 +110,7 @@ class BudgetsTest {
     }
 
     private static RoundSystem read(Work work) {
-        return Reader.create().read(worker(work)).orElseThrow().model();
+        return Reader.create().read(worker(work)).orElseThrow();
     }
 
     @Test

@@ -7,15 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +44,7 @@ class CornersTest {
     @Test
     void no_corner_of_the_code_is_so_far_that_what_was_not_read_of_it_goes_unseen() {
         Reading reading = Reader.create().read(CORNERS);
-        RoundSystem system = reading.read().orElseThrow().model();
+        RoundSystem system = reading.read().orElseThrow();
         int corners = 0;
 
         for (Layout.Update update : system.rounds().get(0).updates()) {
@@ -67,7 +66,7 @@ class CornersTest {
     @Tag("medium")
     @Test
     void ends_of_types_and_powers_of_two_are_drawn_where_nothing_mentions_them() {
-        RoundSystem system = Reader.create().read(CORNERS).read().orElseThrow().model();
+        RoundSystem system = Reader.create().read(CORNERS).read().orElseThrow();
         Set<String> unmentioned = Set.of("endOfInt", "endOfShort", "beyondInt");
         int corners = 0;
 
@@ -86,10 +85,10 @@ class CornersTest {
     @Test
     void a_corner_of_a_claim_is_found_by_a_constant_that_only_the_class_file_has() {
         Reading reading = Reader.create().read(CORNERS);
-        RoundSystem system = reading.read().orElseThrow().model();
+        RoundSystem system = reading.read().orElseThrow();
         GuidedClaim claim = system.claims().get(0);
         GuidedClaim blind = new GuidedClaim(
-                claim.kind(), claim.name(), claim.where(), List.of(new StatedClaim.At(0, Literal.TRUE, List.of())));
+                claim.kind(), claim.name(), claim.where(), List.of(new GuidedClaim.At(0, Literal.TRUE, List.of())));
 
         assertThatThrownBy(() -> validate(Systems.with(system, system.rounds(), List.of(blind)), reading.constants()))
                 .isInstanceOf(AssertionError.class)
@@ -101,7 +100,7 @@ class CornersTest {
     void what_was_read_rightly_is_not_objected_to_in_any_corner() {
         Reading reading = Reader.create().read(CORNERS);
 
-        Validator.Result result = validate(reading.read().orElseThrow().model(), reading.constants());
+        Validator.Result result = validate(reading.read().orElseThrow(), reading.constants());
 
         assertThat(result.outOfRange()).isZero();
         assertThat(result.impossible()).isZero();
@@ -118,8 +117,7 @@ class CornersTest {
     void what_arithmetic_that_leaves_its_type_gives_is_not_compared_but_counted() {
         Protocol<?> doubling = Protocol.of(Doubling::new);
         Reading reading = Reader.create().read(doubling);
-        Validator<?> validator =
-                new Validator<>(doubling, reading.read().orElseThrow().model(), reading.constants(), SEED);
+        Validator<?> validator = new Validator<>(doubling, reading.read().orElseThrow(), reading.constants(), SEED);
 
         assertThatCode(() -> validator.runRandom(300)).doesNotThrowAnyException();
 
@@ -130,7 +128,7 @@ class CornersTest {
     @Test
     void arithmetic_that_leaves_its_type_hides_no_error_where_it_does_not() {
         Protocol<?> doubling = Protocol.of(Doubling::new);
-        RoundSystem system = Reader.create().read(doubling).read().orElseThrow().model();
+        RoundSystem system = Reader.create().read(doubling).read().orElseThrow();
         RoundRelation round = system.rounds().get(0);
         Layout.Update real = round.updates().get(0);
         Term wrong = Terms.add(real.value(), Terms.integer(1));

@@ -8,7 +8,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +56,7 @@ class EndsOfTypesTest {
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void code_with_constants_at_and_beside_the_ends_is_validated() {
         Protocol<Guarded> protocol = Protocol.of(Guarded::new);
-        RoundSystem read = Reader.create().read(protocol).read().orElseThrow().model();
+        RoundSystem read = Reader.create().read(protocol).read().orElseThrow();
 
         Validator.Result result = Validator.validate(protocol, read, 0, 300);
 

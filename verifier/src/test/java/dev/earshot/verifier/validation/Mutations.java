@@ -1,14 +1,14 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Binder;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -77,8 +77,8 @@ class NestedNullTest {
     void such_a_constructor_does_not_cost_the_cases_in_which_another_field_is_null() {
         Protocol<Keeping> protocol = Protocol.of(Keeping::new);
 
-        Validator.Result result = Validator.validate(
-                protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 200);
+        Validator.Result result =
+                Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 200);
 
         assertThat(result.impossible()).isLessThan(20);
     }

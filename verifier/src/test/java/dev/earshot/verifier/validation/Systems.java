@@ -1,12 +1,12 @@
 package dev.earshot.verifier.validation;
 
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.InitialState;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.InitialState;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 

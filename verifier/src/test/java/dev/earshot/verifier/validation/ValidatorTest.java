@@ -17,19 +17,18 @@ import dev.earshot.specs.toy.ToyUniformVoting;
 import dev.earshot.verifier.Golden;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Arrival;
-import dev.earshot.verifier.transition.Coin;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.InitialState;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Arrival;
+import dev.earshot.verifier.logic.transition.Coin;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.InitialState;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ class ValidatorTest {
     private static final Protocol<?> RULE = Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
     private static RoundSystem read(Protocol<?> protocol) {
-        return Reader.create().read(protocol).orElseThrow().model();
+        return Reader.create().read(protocol).orElseThrow();
     }
 
     /** The system with one operator changed in one formula, with a word on which. */
@@ -73,10 +72,10 @@ class ValidatorTest {
         }
         for (int i = 0; i < system.claims().size(); i++) {
             GuidedClaim claim = system.claims().get(i);
-            StatedClaim.At at = claim.at().get(0);
+            GuidedClaim.At at = claim.at().get(0);
             for (Term formula : Mutations.of(at.formula())) {
                 List<GuidedClaim> claims = new ArrayList<>(system.claims());
-                StatedClaim.At changed = new StatedClaim.At(at.round(), formula, at.defined());
+                GuidedClaim.At changed = new GuidedClaim.At(at.round(), formula, at.defined());
                 claims.set(i, new GuidedClaim(claim.kind(), claim.name(), claim.where(), List.of(changed)));
                 mutants.add(new Mutant(claim.name() + ": " + formula, Systems.with(system, system.rounds(), claims)));
             }
@@ -219,13 +218,9 @@ class ValidatorTest {
 
     private static <P extends RoundProcess<?, ?>> void sharesCases(Protocol<P> rule) {
         Reading reading = Reader.create().read(rule);
-        List<ValidationUnit> claims =
-                ValidationUnit.of(
-                                reading.read().orElseThrow().model(),
-                                reading.orElseThrow().model())
-                        .stream()
-                        .filter(part -> part.round().isEmpty())
-                        .toList();
+        List<ValidationUnit> claims = ValidationUnit.of(reading.read().orElseThrow(), reading.orElseThrow()).stream()
+                .filter(part -> part.round().isEmpty())
+                .toList();
         List<Validator<P>> together = claims.stream()
                 .map(part -> new Validator<>(rule, part, List.of(), SEED))
                 .toList();

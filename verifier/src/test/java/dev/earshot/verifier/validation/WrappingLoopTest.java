@@ -10,7 +10,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -66,7 +66,7 @@ class WrappingLoopTest {
     @Test
     void send_update_and_claims_do_not_run_where_they_overflow() {
         Protocol<Window> protocol = Protocol.of(Window::new);
-        RoundSystem read = Reader.create().read(protocol).read().orElseThrow().model();
+        RoundSystem read = Reader.create().read(protocol).read().orElseThrow();
 
         Validator.Result result = Validator.validate(protocol, read, 0, 50);
 

@@ -18,7 +18,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.variation.Lateness.OfRound;
 import java.util.List;
 import java.util.Optional;
@@ -456,7 +456,7 @@ class LatenessTest {
     private static <P extends RoundProcess<?, ?>> void assertCaught(
             Supplier<P> maker, StateClaim<P> claim, String wronglyProved) {
         Protocol<P> protocol = Protocol.of(maker, (Spec<P> spec) -> spec.invariant("it", claim));
-        RoundSystem system = Reader.create().read(protocol).orElseThrow().model();
+        RoundSystem system = Reader.create().read(protocol).orElseThrow();
         List<LateMessages.Monotone> growth = system.variables().stream()
                 .flatMap(field -> field.functions().stream())
                 .flatMap(LateMessages.Monotone::bothWays)
@@ -474,7 +474,7 @@ class LatenessTest {
     void runs_catch_a_false_premise_on_earlier_states() {
         Protocol<Echoing> protocol =
                 Protocol.of(Echoing::new, (Spec<Echoing> spec) -> spec.assume(ValueFaults.atMostAltered(p -> p.n())));
-        RoundSystem system = Reader.create().readLate(protocol).orElseThrow().model();
+        RoundSystem system = Reader.create().readLate(protocol).orElseThrow();
         List<LateMessages.Monotone> untrue = LateMessages.Monotone.bothWays(system.variables().stream()
                         .flatMap(field -> field.functions().stream())
                         .filter(it -> it.name().equals("turning"))

@@ -3,6 +3,7 @@ package dev.earshot.verifier.variation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyDetails;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.variation.Stability.Spread;
 import java.time.Duration;
@@ -22,13 +23,13 @@ class StabilityTest {
                 "",
                 List.of(),
                 List.of(claim),
-                List.of(),
                 null,
                 List.of(),
                 0,
                 Map.of(),
                 Optional.empty(),
-                Duration.ZERO);
+                Duration.ZERO,
+                ToyDetails.of(List.of(claim), List.of()));
     }
 
     @Test

@@ -11,7 +11,7 @@
     <testcase classname="dev.earshot.specs.toy.ToyOneThirdRule" name="agreement" time="2.200">
       <failure message="REFUTED n=3 (ToyOneThirdRule.java:83)" type="refuted">
 REFUTED  HalfRule.agreement   n=3, 2 rounds, executed
-  false of p0 (x=0 decided=true decision=0) and p1 (x=1 decided=true decision=1)   Samples.java:45
+  false of p0 (x=0 decided=true decision=0) and p1 (x=1 decided=true decision=1)   Samples.java:46
   round  | p0                                 | p1                                 | p2
   init   | x=1                                | x=1                                | x=0
   1 Vote | sends 1 to all                     | sends 1 to all                     | sends 0 to all

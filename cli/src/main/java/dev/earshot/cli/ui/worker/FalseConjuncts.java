@@ -3,16 +3,16 @@ package dev.earshot.cli.ui.worker;
 import dev.earshot.cli.verify.SourceFolders;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.diagram.ClaimEvaluation;
-import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.counterexample.FalsePart;
+import dev.earshot.verifier.refute.Culprits;
+import dev.earshot.verifier.refute.FalsePart;
+import dev.earshot.verifier.report.diagram.ClaimEvaluation;
+import dev.earshot.verifier.report.diagram.RunView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class FalseConjuncts {
         int at = form.number("at", 0, loaded.draft().rounds().size());
         Optional<Culprits> culprits = read.computeIfAbsent(
                 List.of(protocol.type(), protocol.parameters()),
-                key -> Reader.create().read(protocol).read().map(it -> new Culprits(it.model())));
+                key -> Reader.create().read(protocol).read().map(Culprits::new));
         List<JsonBuilder> parts = new ArrayList<>();
         for (Trace trace :
                 breaking(protocol, loaded.schedule(at), claim, loaded.draft().offset() + at)) {
@@ -87,7 +87,7 @@ final class FalseConjuncts {
         }
         Trace whole = Trace.execute(protocol, schedule, "");
         Violation violation = new Violation(claim, null, round, List.of(), "");
-        return List.of(new Trace(whole.schedule(), whole.fields(), whole.states(), Optional.of(violation)));
+        return List.of(whole.withViolation(Optional.of(violation)));
     }
 
     /** The names under which a termination breaks. A counterexample to induction has that of its good round alone. */

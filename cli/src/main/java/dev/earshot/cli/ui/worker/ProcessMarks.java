@@ -1,7 +1,7 @@
 package dev.earshot.cli.ui.worker;
 
-import dev.earshot.specs.diagram.ProcessStep;
-import dev.earshot.specs.diagram.RunView;
+import dev.earshot.verifier.report.diagram.ProcessStep;
+import dev.earshot.verifier.report.diagram.RunView;
 import java.util.List;
 import java.util.stream.IntStream;
 

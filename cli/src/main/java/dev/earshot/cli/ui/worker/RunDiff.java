@@ -1,9 +1,9 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.diagram.ProcessStep;
-import dev.earshot.specs.diagram.RunStep;
-import dev.earshot.specs.diagram.RunView;
+import dev.earshot.verifier.report.diagram.ProcessStep;
+import dev.earshot.verifier.report.diagram.RunStep;
+import dev.earshot.verifier.report.diagram.RunView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -16,10 +16,10 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.diagnosis.Diagnosis;
-import dev.earshot.verifier.diagnosis.TerminationDiagnosis;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +112,13 @@ final class VerifyTask {
                 row.and("run", runs.size());
                 runs.add(LoadedDraft.draft(protocol, run.schedule()));
             }
-            ClaimAccounting.terminations(report).stream()
+            report.details().terminations().stream()
                     .filter(answer -> answer.claim().equals(claim.name()))
                     .forEach(answer -> row.and("answer", answer(protocol, answer, runs)));
             claims.add(row);
         }
         List<String> refusals = claimsNothing
-                ? List.of(ClaimAccounting.nothingClaimed(report))
+                ? List.of(report.details().nothingClaimed())
                 : report.refusals().stream().map(Report.Refusal::text).toList();
         return new Done(
                 JsonBuilder.of("claims", claims)

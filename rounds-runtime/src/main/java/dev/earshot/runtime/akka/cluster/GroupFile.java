@@ -213,8 +213,11 @@ final class GroupFile {
                         notation("timeout", Policies.defaultTimeout(), Policies::timeout, Policies.TIMEOUTS))
                 .withClosing(notation("close", "enough", Policies::closing, Policies.CLOSINGS))
                 .withCatchUp(notation("catch-up", "swift", Policies::catchUp, "swift, " + Policies.CATCH_UPS));
-        RoundPolicy policy = notation("rules", RuleSet.DEFAULT.row(), RuleSet::parse, RuleSet.FORMS)
-                .over(closing);
+        RuleSet rules = notation("rules", RuleSet.DEFAULT.row(), RuleSet::parseStored, RuleSet.FORMS);
+        RuleSet.removedIn(text("rules", RuleSet.DEFAULT.row()))
+                .ifPresent(removed ->
+                        warnings.accept(about("rules", "the members run '" + rules.text() + "', because " + removed)));
+        RoundPolicy policy = rules.over(closing);
         return section.hasPath("synchronous") && section.getBoolean("synchronous")
                 ? policy.acknowledgingSynchrony()
                 : policy;

@@ -77,10 +77,21 @@ class GroupFileTest {
     @Test
     void a_policy_names_its_rules() throws IOException {
         assertThat(RuleSet.of(read("").policy())).isEqualTo(RuleSet.DEFAULT);
-        assertThat(RuleSet.of(read("policy.rules = \"0.7 - memory\"").policy()))
-                .isEqualTo(RuleSet.RELEASE_0_7.without(RuntimeRule.MEMORY));
-        assertThat(RuleSet.of(read("policy.rules = 0.7").policy())).isEqualTo(RuleSet.RELEASE_0_7);
-        refused("policy.rules = \"0.7 - windows\"", "there is no rule 'windows'");
+        assertThat(RuleSet.of(read("policy.rules = \"0.8 - memory\"").policy()))
+                .isEqualTo(RuleSet.RELEASE_0_8.without(RuntimeRule.MEMORY));
+        assertThat(RuleSet.of(read("policy.rules = 0.8").policy())).isEqualTo(RuleSet.RELEASE_0_8);
+        refused("policy.rules = \"0.8 - windows\"", "there is no rule 'windows'");
+    }
+
+    @Test
+    void a_file_with_removed_rules_runs_the_default_with_its_other_switches_and_says_so() throws IOException {
+        GroupConfig config = read("policy.rules = \"0.7 - window - memory\"");
+
+        assertThat(RuleSet.of(config.policy())).isEqualTo(RuleSet.DEFAULT.without(RuntimeRule.MEMORY));
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("the members run 'default - memory', because the rules 0.7 were removed");
     }
 
     @Test

@@ -1,16 +1,10 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
-/**
- * Opens the state of a class to the statements that are compiled beside an algorithm.
- *
- * @hidden
- */
-@Internal
+/** Opens the state of a class to the statements that are compiled beside an algorithm. */
 public final class Access {
     private Access() {}
 

@@ -2,13 +2,12 @@ package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.slots.Slots;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.verifier.resolution.Resolution;
-import dev.earshot.verifier.resolution.Unresolved;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.bytecode.resolution.Resolution;
+import dev.earshot.verifier.bytecode.resolution.Unresolved;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.DeepStack;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -29,18 +28,9 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/**
- * Class files of loaded classes, each parsed once, and the methods in them that calls run.
- *
- * @hidden
- */
-@Internal
+/** Class files of loaded classes, each parsed once, and the methods in them that calls run. */
 public final class ClassFiles {
-    /**
-     * A method with the class that declares it.
-     *
-     * @hidden
-     */
+    /** A method with the class that declares it. */
     public record Code(Class<?> owner, ClassNode file, MethodNode method) {
         /** As in {@code LastVoting.Collect.update}; a lambda has the name of the method around it. */
         public String name() {
@@ -281,7 +271,8 @@ public final class ClassFiles {
     /** A package of that name may be anybody's, so the class comes from where the model does, too. */
     public static boolean isOurs(Class<?> type) {
         String model = RoundProcess.class.getPackageName();
-        boolean isNamed = List.of(model, model + ".heardof", model + ".slots", model + ".sequence", model + ".parts")
+        boolean isNamed = List.of(
+                        model, model + ".heardof", model + ".slots", model + ".sequence", model + ".engine.parts")
                 .contains(type.getPackageName());
         return isNamed
                 && type.getClassLoader() == RoundProcess.class.getClassLoader()

@@ -1,8 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.DecidingProcess;
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.values.FieldLines;
+import dev.earshot.specs.engine.values.FieldLines;
 import java.lang.reflect.Field;
 import java.util.Comparator;
 import java.util.List;
@@ -16,12 +15,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/**
- * Finds a line for a field, whose declaration has none in a class file.
- *
- * @hidden
- */
-@Internal
+/** Finds a line for a field, whose declaration has none in a class file. */
 @NullMarked
 public final class FieldLineLocator implements FieldLines {
     /** The first line of its source file that reads or writes the field: its declaration, if it has an initialiser. */

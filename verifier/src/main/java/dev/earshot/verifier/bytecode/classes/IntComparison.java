@@ -1,15 +1,9 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 
-/**
- * The comparisons of ints.
- *
- * @hidden
- */
-@Internal
+/** The comparisons of ints. */
 public enum IntComparison {
     EQ,
     NE,

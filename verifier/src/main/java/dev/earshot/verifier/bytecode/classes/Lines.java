@@ -1,17 +1,11 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 
-/**
- * The lines of the instructions of a method.
- *
- * @hidden
- */
-@Internal
+/** The lines of the instructions of a method. */
 public final class Lines {
     private final ClassFiles.Code code;
     private final AbstractInsnNode[] instructions;

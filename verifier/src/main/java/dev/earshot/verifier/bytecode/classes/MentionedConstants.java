@@ -1,8 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.SpecificationLookup;
+import dev.earshot.specs.engine.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,10 +21,7 @@ import org.objectweb.asm.Type;
 /**
  * The integer and string constants in the class files of an algorithm and of all classes that it refers to,
  * transitively, whether or not that code was read. The JDK and the authors' API are excluded.
- *
- * @hidden
  */
-@Internal
 @NullMarked
 public final class MentionedConstants {
     private static final int CLASSES = 400;

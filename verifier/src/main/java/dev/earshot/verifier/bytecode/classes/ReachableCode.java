@@ -4,9 +4,9 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.specs.engine.output.Loggers;
+import dev.earshot.specs.engine.plumbing.Sha256;
 import dev.earshot.specs.sequence.Sequence;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -15,8 +15,6 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,10 +39,7 @@ import org.jspecify.annotations.Nullable;
  * that is used at all adds its static initialiser. A class of which objects can occur adds its constructors and all
  * instance methods that a library could call. Two kinds of method are left out of that last rule, because only Earshot
  * calls them: {@code specify}, whose effect is among the objects, and the steps of rounds that are not executed.
- *
- * @hidden
  */
-@Internal
 @NullMarked
 public final class ReachableCode {
     /** Code that reaches more classes has no hash. */
@@ -336,10 +331,6 @@ public final class ReachableCode {
     private static String hash(CharSequence text) {
         ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * text.length());
         bytes.asCharBuffer().put(text.toString());
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.array()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(bytes.array()));
     }
 }

@@ -1,8 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.api.RecordAttachment;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -13,9 +11,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param hasLargeClaims whether a statement of the specification has a large number; only then are the branches of
  *     statements listed
- * @hidden
  */
-@Internal
 @NullMarked
 public record ReadingTrace(List<Outcome> outcomes, List<LargeNumber> numbers, boolean hasLargeClaims) {
     /** The trace of code that was refused. */
@@ -33,16 +29,6 @@ public record ReadingTrace(List<Outcome> outcomes, List<LargeNumber> numbers, bo
         numbers = List.copyOf(numbers);
     }
 
-    /** The trace that the notes of a reading carry. A reading that a program has put together has none. */
-    public static ReadingTrace of(List<String> notes) {
-        return RecordAttachment.of(notes, ReadingTrace.class).orElse(NONE);
-    }
-
-    /** The notes as a component of the released record of a reading, which has no other place for its trace. */
-    public List<String> attachedTo(List<String> notes) {
-        return RecordAttachment.attach(notes, this);
-    }
-
     /** Whether few sizes and counts of a small case reach the number. */
     public static boolean isLarge(long number) {
         return !ENDS.contains(number) && Math.abs(number) > LARGEST_SMALL;
@@ -54,7 +40,6 @@ public record ReadingTrace(List<Outcome> outcomes, List<LargeNumber> numbers, bo
      * @param owner the internal name of the class
      * @param method its name and descriptor
      * @param index its position in the method, not counting labels, lines and frames
-     * @hidden
      */
     public record Instruction(String owner, String method, int index) {}
 
@@ -63,7 +48,6 @@ public record ReadingTrace(List<Outcome> outcomes, List<LargeNumber> numbers, bo
      *
      * @param way 0 if a test jumps and 1 if it does not; of a switch, the first case with this target, where the
      *     default is last; {@link #ENTRY} for a lambda
-     * @hidden
      */
     public record Outcome(Instruction at, int way, CodePlace where) {
         /** The way into a lambda, which a library may never call. */
@@ -74,15 +58,10 @@ public record ReadingTrace(List<Outcome> outcomes, List<LargeNumber> numbers, bo
      * A large number, at an instruction where it enters the code.
      *
      * @param value what the instruction gives, or the largest number in that, or a key of the switch
-     * @hidden
      */
     public record LargeNumber(Instruction at, Use use, long value, boolean isLong, CodePlace where) {}
 
-    /**
-     * What an instruction does with a large number.
-     *
-     * @hidden
-     */
+    /** What an instruction does with a large number. */
     public enum Use {
         /** It always gives that number: a literal, a final field, an element of a constant, or arithmetic on those. */
         CONSTANT,

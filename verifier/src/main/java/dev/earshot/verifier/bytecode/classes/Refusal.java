@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.List;
 import java.util.Optional;
 

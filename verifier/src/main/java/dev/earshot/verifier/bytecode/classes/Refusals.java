@@ -1,9 +1,8 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.loading.ClassOrigin;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.specs.engine.loading.ClassOrigin;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,12 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Collects refusals, once per location and message, even if several calls reach them.
- *
- * @hidden
- */
-@Internal
+/** Collects refusals, once per location and message, even if several calls reach them. */
 public final class Refusals {
     private record Key(CodePlace where, String message) {}
 

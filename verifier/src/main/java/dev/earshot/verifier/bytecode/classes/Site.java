@@ -1,18 +1,12 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
-/**
- * A line of code that is being read, and the calls that led there.
- *
- * @hidden
- */
-@Internal
+/** A line of code that is being read, and the calls that led there. */
 public record Site(Site caller, ClassFiles.Code code, int line) {
     public CodePlace place() {
         return code.at(line);

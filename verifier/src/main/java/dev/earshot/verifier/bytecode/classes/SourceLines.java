@@ -1,8 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.encoding.EncodedText;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.specs.engine.encoding.EncodedText;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -16,12 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Finds source lines: in the given roots, beside the class file, and where Maven and Gradle keep sources.
- *
- * @hidden
- */
-@Internal
+/** Finds source lines: in the given roots, beside the class file, and where Maven and Gradle keep sources. */
 public final class SourceLines {
     private static final List<String> CUSTOMARY = List.of(
             "../../src/main/java", "../../src/test/java", "../../../../src/main/java", "../../../../src/test/java");

@@ -1,13 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
-
-/**
- * What to write instead of the parts of the JDK that cannot be read.
- *
- * @hidden
- */
-@Internal
+/** What to write instead of the parts of the JDK that cannot be read. */
 public final class Suggestions {
     /** A pattern for the qualified name of a method, and the advice. The first that matches counts. */
     private static final String ADVICE = """

@@ -1,17 +1,11 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.api.Internal;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Thrown where a construct cannot be read; caught where its place is known, and turned into a {@link Refusal}.
- *
- * @hidden
- */
-@Internal
+/** Thrown where a construct cannot be read; caught where its place is known, and turned into a {@link Refusal}. */
 public final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

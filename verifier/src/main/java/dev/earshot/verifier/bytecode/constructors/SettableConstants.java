@@ -1,12 +1,12 @@
 package dev.earshot.verifier.bytecode.constructors;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.ProcessConstants.Constant;
 import dev.earshot.specs.lockstep.ProcessConstants.Kind;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.constructors.FlowNode.Source;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.flow;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.graph.Cycles;
+import dev.earshot.verifier.logic.graph.Cycles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

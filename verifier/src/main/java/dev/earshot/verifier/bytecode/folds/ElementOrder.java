@@ -1,11 +1,11 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.MailboxOperator.Tie;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,11 +1,11 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

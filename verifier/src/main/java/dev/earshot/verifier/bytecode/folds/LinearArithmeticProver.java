@@ -1,15 +1,15 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Shape;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Shape;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Symbol;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Symbol;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.MailboxOperator.Tie;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

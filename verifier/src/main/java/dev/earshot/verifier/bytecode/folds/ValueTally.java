@@ -1,16 +1,16 @@
 package dev.earshot.verifier.bytecode.folds;
 
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.formula.MailboxOperator.Tie;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Binder;
+import dev.earshot.verifier.logic.formula.MailboxOperator;
+import dev.earshot.verifier.logic.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.guards;
 
-import dev.earshot.specs.loading.SpecificationLookup;
+import dev.earshot.specs.engine.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

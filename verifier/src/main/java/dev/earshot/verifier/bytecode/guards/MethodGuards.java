@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.loading.ClassCopies;
+import dev.earshot.specs.engine.loading.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import dev.earshot.verifier.bytecode.guards.Guard.Edit;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.guards;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.loading.ClassCopies;
+import dev.earshot.specs.engine.loading.ClassCopies;
 import dev.earshot.specs.lockstep.PrintedLines;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;

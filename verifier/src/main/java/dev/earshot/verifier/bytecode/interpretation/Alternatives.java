@@ -2,8 +2,8 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -4,7 +4,7 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.DatumParts;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

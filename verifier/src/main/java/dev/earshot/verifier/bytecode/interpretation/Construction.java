@@ -1,17 +1,17 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,13 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.Val.Fraction;
-import dev.earshot.verifier.formula.IntegerRange;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.IntegerRange;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import java.math.BigInteger;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
@@ -16,10 +15,7 @@ import org.objectweb.asm.Opcodes;
 /**
  * Reads the doubles in thresholds as fractions, where no rounding can change a comparison with an integer. Numerators and
  * denominators are so small that an error stays far below the distance to the next integer.
- *
- * @hidden
  */
-@Internal
 @NullMarked
 public final class ExactDoubles {
     private static final IntegerRange NUMERATORS = IntegerRange.of(-(1L << 40), 1L << 40);

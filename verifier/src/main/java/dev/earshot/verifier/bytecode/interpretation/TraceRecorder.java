@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.loading.ClassCopies;
+import dev.earshot.specs.engine.loading.ClassCopies;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Instruction;
@@ -13,12 +13,12 @@ import dev.earshot.verifier.bytecode.flow.FlowNode;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,12 +5,12 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import java.util.List;
 import java.util.Set;
 

@@ -3,7 +3,7 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.values.DatumParts;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.types.ObjectReflection;
+import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -9,9 +9,9 @@ import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Iterator;

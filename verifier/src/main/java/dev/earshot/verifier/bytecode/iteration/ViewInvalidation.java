@@ -5,7 +5,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.values.ElementComprehension;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;

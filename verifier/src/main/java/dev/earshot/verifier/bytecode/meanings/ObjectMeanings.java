@@ -6,8 +6,8 @@ import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Switches;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.Objects;
 
 /** {@code Objects}, and what every object has. */

@@ -9,14 +9,14 @@ import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Coin;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Coin;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.List;
 
 /** What a process inherits. */

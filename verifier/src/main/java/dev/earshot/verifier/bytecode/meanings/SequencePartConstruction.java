@@ -1,16 +1,16 @@
 package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.SequenceDriver;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Model.Unbuilt;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.logic.formula.Literal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

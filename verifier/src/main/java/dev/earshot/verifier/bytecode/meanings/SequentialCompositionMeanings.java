@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.SequenceDriver;
-import dev.earshot.specs.parts.PartState;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.parts.SequenceSide;
+import dev.earshot.specs.engine.parts.PartState;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
@@ -11,10 +11,10 @@ import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Definedness;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.order;
 
-import dev.earshot.specs.loading.ClassCopies;
-import dev.earshot.specs.values.SetOfOrder;
+import dev.earshot.specs.engine.loading.ClassCopies;
+import dev.earshot.specs.engine.values.SetOfOrder;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import java.util.HashMap;
 import java.util.List;

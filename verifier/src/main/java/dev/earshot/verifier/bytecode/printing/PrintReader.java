@@ -12,7 +12,7 @@ import dev.earshot.verifier.bytecode.interpretation.Printing;
 import dev.earshot.verifier.bytecode.library.PrintMethod;
 import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.Val;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.purity;
 
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.verifier.bytecode.flow.OperandUse;
 import dev.earshot.verifier.bytecode.flow.StackEffect;
 import dev.earshot.verifier.bytecode.library.PrintMethod;

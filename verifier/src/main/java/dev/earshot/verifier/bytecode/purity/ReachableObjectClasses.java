@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.specs.Round;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.TypeArguments;
-import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import java.lang.reflect.Field;

@@ -3,8 +3,8 @@ package dev.earshot.verifier.bytecode.purity;
 import static dev.earshot.verifier.bytecode.purity.ReproducibilityRules.changing;
 
 import dev.earshot.specs.Global;
-import dev.earshot.specs.loading.SpecificationLookup;
-import dev.earshot.specs.output.Loggers;
+import dev.earshot.specs.engine.loading.SpecificationLookup;
+import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;

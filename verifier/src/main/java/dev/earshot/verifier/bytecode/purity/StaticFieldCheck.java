@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.purity;
 
-import dev.earshot.specs.output.Loggers;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.output.Loggers;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;

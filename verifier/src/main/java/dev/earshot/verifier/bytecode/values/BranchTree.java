@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.flow.FlowNode;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
 import java.lang.invoke.MethodType;
 import org.objectweb.asm.Type;
 

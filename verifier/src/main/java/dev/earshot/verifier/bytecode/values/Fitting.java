@@ -1,10 +1,10 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.transition.Datum;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.transition.Datum;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.Tense;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
 

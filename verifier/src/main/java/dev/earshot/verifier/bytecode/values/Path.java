@@ -1,12 +1,12 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.folds.FoldDomain;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Tautology;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Tautology;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

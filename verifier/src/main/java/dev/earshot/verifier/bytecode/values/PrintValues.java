@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.specs.parts.SequencePart;
+import dev.earshot.specs.engine.parts.SequencePart;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Term;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

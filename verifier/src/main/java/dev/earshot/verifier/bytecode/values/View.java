@@ -1,8 +1,8 @@
 package dev.earshot.verifier.bytecode.values;
 
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.Tense;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.Tense;
 
 /**
  * A global state as code looks at it.

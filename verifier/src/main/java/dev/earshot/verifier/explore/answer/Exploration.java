@@ -1,9 +1,9 @@
 package dev.earshot.verifier.explore.answer;
 
-import dev.earshot.specs.api.RecordAttachment;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** What exploring found. */
 public sealed interface Exploration {
@@ -26,6 +26,7 @@ public sealed interface Exploration {
      * @param tally how much was explored
      * @param claims what was found of each claim, in the order stated, definedness last
      * @param notes what else a reader should know: what states keep and why, which reductions were used
+     * @param notesOnSelfChecks those of the notes that a short report leaves out
      * @param time how long it took
      */
     record Summary(
@@ -35,11 +36,13 @@ public sealed interface Exploration {
             Counts tally,
             List<ClaimResult> claims,
             List<String> notes,
+            Set<String> notesOnSelfChecks,
             Duration time) {
         /** Copies the lists. */
         public Summary {
             claims = List.copyOf(claims);
-            notes = RecordAttachment.copyOf(notes);
+            notes = List.copyOf(notes);
+            notesOnSelfChecks = Set.copyOf(notesOnSelfChecks);
         }
     }
 

@@ -2,10 +2,10 @@ package dev.earshot.verifier.explore.claims;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.hearing.Expander;
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
-import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.List;
 import java.util.Random;
 

@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.search;
 
-import dev.earshot.verifier.graph.Components;
+import dev.earshot.verifier.logic.graph.Components;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

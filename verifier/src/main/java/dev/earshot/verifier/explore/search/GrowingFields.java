@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.search;
 
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import java.util.Arrays;
 import java.util.List;

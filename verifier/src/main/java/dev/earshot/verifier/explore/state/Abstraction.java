@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.state;
 
-import dev.earshot.verifier.independence.TimestampAbstraction;
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.earshot.verifier.explore.state;
 
+import dev.earshot.specs.engine.values.CollectionTraits;
+import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.StateAliases;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
-import dev.earshot.specs.values.CollectionTraits;
-import dev.earshot.specs.values.CompositeValues;
-import dev.earshot.specs.values.StateAliases;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

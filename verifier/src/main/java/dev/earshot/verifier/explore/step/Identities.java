@@ -3,7 +3,7 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.values.CompositeValues;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.verifier.explore.state.Refinement;
 
 /** Process identities in states and messages, which would have to be renamed with the processes. */

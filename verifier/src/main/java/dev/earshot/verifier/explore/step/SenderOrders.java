@@ -1,8 +1,8 @@
 package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.Mailbox.Incoming;
+import dev.earshot.verifier.explore.independence.SenderUse;
 import dev.earshot.verifier.explore.state.Refinement;
-import dev.earshot.verifier.independence.SenderUse;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,11 +1,11 @@
 package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueType;
-import dev.earshot.specs.values.CompositeValues;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

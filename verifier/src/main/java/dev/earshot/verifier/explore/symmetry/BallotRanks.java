@@ -1,10 +1,10 @@
 package dev.earshot.verifier.explore.symmetry;
 
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
-import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;

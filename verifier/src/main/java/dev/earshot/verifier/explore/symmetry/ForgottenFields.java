@@ -1,11 +1,11 @@
 package dev.earshot.verifier.explore.symmetry;
 
 import dev.earshot.specs.RoundOrder;
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.state.DeadFields;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
-import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 

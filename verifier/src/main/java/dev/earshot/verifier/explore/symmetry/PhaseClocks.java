@@ -2,10 +2,10 @@ package dev.earshot.verifier.explore.symmetry;
 
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
-import dev.earshot.verifier.independence.TimestampAbstraction;
 import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.explore.symmetry;
 
+import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.values.CompositeValues;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;

@@ -1,12 +1,12 @@
 package dev.earshot.verifier.pipeline.composition;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.transition.ProvedPartFacts;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.ProvedPartFacts;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,29 +5,28 @@ import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.engine.parts.LiftedSpec;
+import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.engine.parts.SequenceSide;
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
-import dev.earshot.specs.parts.LiftedSpec;
-import dev.earshot.specs.parts.SequencePart;
-import dev.earshot.specs.parts.SequenceSide;
-import dev.earshot.specs.types.TypePath;
-import dev.earshot.specs.types.TypeResolver;
-import dev.earshot.specs.types.ValueKind;
-import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.ProvedPartFacts;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.ProvedPartFacts;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -215,7 +214,7 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
 
     private static boolean speaksOfAlive(GuidedClaim claim) {
         return claim.at().stream()
-                .flatMap(StatedClaim.At::terms)
+                .flatMap(GuidedClaim.At::terms)
                 .map(Rewriting::functions)
                 .anyMatch(it -> it.contains(Vocabulary.ALIVE) || it.contains(Vocabulary.ALIVE_AFTER));
     }

@@ -1,9 +1,9 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

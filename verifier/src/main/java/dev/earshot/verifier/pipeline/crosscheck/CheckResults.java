@@ -1,6 +1,6 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.obligation.ComposedObligation;
+import dev.earshot.verifier.logic.transition.DeepStack;
 import dev.earshot.verifier.pipeline.crosscheck.phases.CompositionCheck;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
-import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import java.util.List;
 
 /** Runs a {@link CompositionCheck} on the obligations that were proved with the earlier rounds of their phases. */

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import java.util.EnumMap;
 import java.util.Map;
 

@@ -1,14 +1,14 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.diagnosis.ReportNotes;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Workers;
 import dev.earshot.verifier.validation.PremiseCheck;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

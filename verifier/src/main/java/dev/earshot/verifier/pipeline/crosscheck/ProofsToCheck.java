@@ -1,10 +1,10 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.obligation.ProofObligation;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.smt.Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,19 +7,19 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.ApiTypeFactory;
+import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.obligation.results.ToldRunSearch;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.results.ToldRunSearch;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +136,7 @@ public record ProvedClaims(List<String> names, Extent extent) {
                 .map(GoodPhases::name)
                 .findFirst()
                 .orElse(broken.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : broken);
-        throw ApiTypeFactory.disagreement(instance, claim, run);
+        throw new Disagreement(instance, claim, run);
     }
 
     /** Makes runs. What is proved must run, so a refusal that the runs do not catch ends the verification. */

@@ -3,13 +3,13 @@ package dev.earshot.verifier.pipeline.crosscheck;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 
 /**
  * A protocol and what was read of it, with the means to check that.
@@ -22,7 +22,7 @@ public record ReadProtocol<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
         Reading reading,
         ProtocolCodeDigests code,
-        VerificationBackend.Setup setup,
+        VerificationSetup setup,
         Options options,
         TaskResultCache results,
         VerificationScheduler scheduler) {
@@ -30,7 +30,7 @@ public record ReadProtocol<P extends RoundProcess<?, ?>>(
     public ReadProtocol(
             Protocol<P> protocol,
             Reading reading,
-            VerificationBackend.Setup setup,
+            VerificationSetup setup,
             TaskResultCache results,
             VerificationScheduler scheduler) {
         this(protocol, reading, new ProtocolCodeDigests(protocol), setup, setup.options(), results, scheduler);
@@ -38,17 +38,17 @@ public record ReadProtocol<P extends RoundProcess<?, ?>>(
 
     /** The system as the code says it. */
     public RoundSystem asRead() {
-        return reading.read().orElseThrow().model();
+        return reading.read().orElseThrow();
     }
 
     /** The system after simplification, which is the one that is proved. */
     public RoundSystem simplified() {
-        return reading.system().orElseThrow().model();
+        return reading.system().orElseThrow();
     }
 
     /** The branches and large numbers that the reader met. */
     ReadingTrace trace() {
-        return ReadingTrace.of(reading.notes());
+        return reading.trace();
     }
 
     /** A copy with a quarter of the user's cases, for code that is mostly validated elsewhere. */

@@ -2,8 +2,8 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
-import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.Disagreement;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.Map;
 
 /**
@@ -18,7 +18,7 @@ final class SearchedRunCrossCheck implements CrossCheck {
                 Trace run = broken.getValue();
                 Protocol<?> instance =
                         proofs.context().instances.loader().load(run.schedule().parameters());
-                return new CheckResult.Contradicted(ApiTypeFactory.disagreement(instance, broken.getKey(), run));
+                return new CheckResult.Contradicted(new Disagreement(instance, broken.getKey(), run));
             }
         }
         return new CheckResult.Passed(ReportNotes.NONE);

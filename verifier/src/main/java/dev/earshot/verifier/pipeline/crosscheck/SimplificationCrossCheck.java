@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.validation.SimplificationCheck;
 import java.util.List;
 import java.util.Optional;

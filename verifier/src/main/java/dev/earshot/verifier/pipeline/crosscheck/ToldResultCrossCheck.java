@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.obligation.results.ToldRunSearch;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.prove.obligation.results.ToldRunSearch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

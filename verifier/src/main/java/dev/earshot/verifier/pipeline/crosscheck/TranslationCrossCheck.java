@@ -2,17 +2,16 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.validation.BranchCoverageCases;
 import dev.earshot.verifier.validation.BranchCoverageCases.BranchCoverage;
 import dev.earshot.verifier.validation.ValidationUnit;
@@ -132,7 +131,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
                 sum(all, BranchCoverage::nowhere),
                 missed,
                 all.stream().mapToLong(each -> each.reached().outOfRange()).sum());
-        notes.addAll(ApiTypeFactory.notes(validation));
+        notes.addAll(validation.notes());
         return new Comparison(validation, notes);
     }
 
@@ -168,12 +167,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
                     part.round().isPresent() ? code.ofRound(part.round().getAsInt()) : code.ofStatement(part.name());
             this.entry = results.of(
                     BranchCoverage.class,
-                    () -> List.of(
-                            executed,
-                            part.formulas(),
-                            cases(),
-                            options.validationSeed(),
-                            ApiTypeFactory.searching(options)));
+                    () -> List.of(executed, part.formulas(), cases(), options.validationSeed(), options.searching()));
             this.stored = entry.find();
         }
 
@@ -195,7 +189,7 @@ final class TranslationCrossCheck<P extends RoundProcess<?, ?>> implements Cross
         /** Adds the cases for branches that the random ones did not take. */
         Validated finish() {
             BranchCoverage reached = stored.orElseGet(() -> {
-                Prover searcher = scheduler.proverForChecks(ApiTypeFactory.searching(options));
+                Prover searcher = scheduler.proverForChecks(options.searching());
                 long effort = cases() * (part.round().isPresent() ? ROUND_EFFORT : STATEMENT_EFFORT);
                 return entry.keep(new BranchCoverageCases(searcher, read, validator(), effort).run());
             });

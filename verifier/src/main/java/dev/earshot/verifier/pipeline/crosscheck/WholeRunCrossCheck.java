@@ -1,11 +1,11 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.pipeline.crosscheck.WholeRunSampler.Tried;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
-import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline.liveness;
 
-import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.pipeline.liveness.LivenessCheck.SuspectRound;
-import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.refute.Counterexamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

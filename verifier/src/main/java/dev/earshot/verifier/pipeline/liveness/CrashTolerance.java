@@ -1,16 +1,15 @@
 package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.verifier.LivenessRequirements;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Condition;
 import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Source;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,7 +154,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
         GuidedClaim goal = chain.links().get(chain.links().size() - 1).reached();
         return Stream.concat(
                         LiveSetRequirements.conditions(system, chain).stream().map(Condition::formula),
-                        goal.at().stream().map(StatedClaim.At::formula))
+                        goal.at().stream().map(GuidedClaim.At::formula))
                 .anyMatch(it -> Rewriting.functions(it).contains(Vocabulary.ALIVE));
     }
 

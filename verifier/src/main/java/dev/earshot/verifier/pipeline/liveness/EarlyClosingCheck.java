@@ -1,38 +1,37 @@
 package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.verifier.bytecode.ClosingRule;
-import dev.earshot.verifier.counterexample.Execution;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.formula.structure.Evaluator;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.reduction.MailboxAxioms;
-import dev.earshot.verifier.reduction.Tier;
-import dev.earshot.verifier.reduction.encoding.EncodingFeature;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
-import dev.earshot.verifier.smt.strategy.SequentPreprocessing;
-import dev.earshot.verifier.smt.strategy.StrategyApplicability;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Sort;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.obligation.OperationOrigin;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.reduction.MailboxAxioms;
+import dev.earshot.verifier.prove.reduction.Tier;
+import dev.earshot.verifier.prove.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.SearchResult;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.prove.smt.strategy.SequentPreprocessing;
+import dev.earshot.verifier.prove.smt.strategy.StrategyApplicability;
+import dev.earshot.verifier.refute.Execution;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -198,7 +197,7 @@ final class EarlyClosingCheck {
             Prover prover, int least, int largest, BiFunction<ProofObligation, Structure, Execution> execute) {
         Sequent works = works(premises.stepping(round));
         ProofObligation step = new ProofObligation(
-                Obligation.Kind.LINK,
+                ProofObligation.Kind.LINK,
                 chain.name(),
                 works.name(),
                 then.where(),

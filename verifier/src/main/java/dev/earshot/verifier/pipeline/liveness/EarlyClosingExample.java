@@ -1,10 +1,10 @@
 package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.formula.structure.Value;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.structure.Value;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;

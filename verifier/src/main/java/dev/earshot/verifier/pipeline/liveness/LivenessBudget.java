@@ -2,8 +2,8 @@ package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.List;
 
 /**

@@ -1,24 +1,23 @@
 package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.specs.Spec;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.bytecode.ClosingRule;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.smt.Effort;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundRelation;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.smt.Effort;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
+import dev.earshot.verifier.refute.Counterexamples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,7 +177,7 @@ public final class LivenessCheck {
         for (SuspectRound doubt : findings.doubts()) {
             ClosingRule rule = rules.get(doubt.rule());
             RoundRelation round = system.rounds().get(rule.round());
-            Place where = ApiTypeFactory.place(className, rule.where().orElse(round.where()));
+            Place where = Place.of(className, rule.where().orElse(round.where()));
             String method = "enough() of round " + round.name();
             if (doubt.early().isEmpty()) {
                 unchecked.add(method + " (" + where + ") is not checked against \"" + chain.name() + "\": "

@@ -1,16 +1,15 @@
 package dev.earshot.verifier.pipeline.liveness;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Binder;
+import dev.earshot.verifier.logic.formula.Operator;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +27,7 @@ record TimedRoundQuorum(String assumption, Term liars) {
     static List<TimedRoundQuorum> of(RoundSystem system) {
         Set<TimedRoundQuorum> found = new LinkedHashSet<>();
         for (GuidedClaim assumption : system.assumptions()) {
-            for (StatedClaim.At at : assumption.at()) {
+            for (GuidedClaim.At at : assumption.at()) {
                 if (Rewriting.functions(at.formula()).contains(Vocabulary.SAFELY_HEARD)) {
                     Rewriting.visit(at.formula(), part -> addBound(assumption.name(), part, found));
                 }

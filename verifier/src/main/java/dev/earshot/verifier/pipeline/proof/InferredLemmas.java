@@ -1,24 +1,22 @@
 package dev.earshot.verifier.pipeline.proof;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.attempts.AttemptTrace;
-import dev.earshot.verifier.attempts.ConjectureFamily;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.inference.lemmas.LemmaText;
-import dev.earshot.verifier.inference.search.InvariantSearch;
-import dev.earshot.verifier.inference.search.RestoredLemmas;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.store.StoredTerm;
-import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundLayout;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.infer.lemmas.LemmaText;
+import dev.earshot.verifier.infer.search.InvariantSearch;
+import dev.earshot.verifier.infer.search.RestoredLemmas;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundLayout;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.StoredTerm;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.verdict.attempts.Attempt;
+import dev.earshot.verifier.verdict.attempts.AttemptTrace;
+import dev.earshot.verifier.verdict.attempts.ConjectureFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +51,7 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
         List<Invariant> invariants = found.stream()
                 .map(it -> new Invariant(
                         it.claim().name(),
-                        it.claim().kind() == StatedClaim.Kind.INVARIANT_SINCE_START,
+                        it.claim().kind() == GuidedClaim.Kind.INVARIANT_SINCE_START,
                         stored(it.claim()),
                         it.families()))
                 .toList();
@@ -165,11 +163,11 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
     public List<GuidedClaim> claims() {
         return invariants.stream()
                 .map(it -> new GuidedClaim(
-                        it.isSinceStart() ? StatedClaim.Kind.INVARIANT_SINCE_START : StatedClaim.Kind.INVARIANT,
+                        it.isSinceStart() ? GuidedClaim.Kind.INVARIANT_SINCE_START : GuidedClaim.Kind.INVARIANT,
                         it.name(),
                         PLACE,
                         it.at().entrySet().stream()
-                                .map(at -> new StatedClaim.At(
+                                .map(at -> new GuidedClaim.At(
                                         at.getKey(), at.getValue().term(), List.of()))
                                 .toList()))
                 .toList();
@@ -177,7 +175,7 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
 
     /** Whether the goal of the obligation is inferred, so that no code can evaluate it. */
     boolean isGoalOf(ProofObligation obligation, RoundSystem system) {
-        if (obligation.kind() != Obligation.Kind.LINK) {
+        if (obligation.kind() != ProofObligation.Kind.LINK) {
             return invariants.stream().anyMatch(it -> it.name().equals(obligation.claim()));
         }
         return steps.stream().anyMatch(step -> {
@@ -201,12 +199,12 @@ public record InferredLemmas(List<Invariant> invariants, List<Step> steps, List<
     private static GoodRoundChain with(Step step, GoodRoundChain chain) {
         List<GoodRoundChain.Link> links = new ArrayList<>(chain.links());
         GuidedClaim stated = links.get(step.link()).reached();
-        List<StatedClaim.At> both = new ArrayList<>();
-        for (StatedClaim.At at : stated.at()) {
+        List<GuidedClaim.At> both = new ArrayList<>();
+        for (GuidedClaim.At at : stated.at()) {
             Term more = Optional.ofNullable(step.at().get(at.round()))
                     .map(StoredTerm::term)
                     .orElse(Literal.TRUE);
-            both.add(new StatedClaim.At(
+            both.add(new GuidedClaim.At(
                     at.round(), Terms.and(at.formula(), more), at.defined(), at.lines(), at.definitions()));
         }
         links.set(

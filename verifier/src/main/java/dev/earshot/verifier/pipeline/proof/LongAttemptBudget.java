@@ -1,8 +1,8 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;

@@ -1,10 +1,10 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.ProofMemory;
-import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.ProofMemory;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

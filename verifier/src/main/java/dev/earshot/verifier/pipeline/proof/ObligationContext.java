@@ -3,26 +3,26 @@ package dev.earshot.verifier.pipeline.proof;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report.ObligationReport;
-import dev.earshot.verifier.VerificationBackend;
-import dev.earshot.verifier.attempts.Attempt;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.counterexample.runs.RunSearches;
-import dev.earshot.verifier.independence.TranslationCache;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.session.SmallestGroups;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.explore.independence.TranslationCache;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.session.SmallestGroups;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.refute.Counterexamples;
+import dev.earshot.verifier.refute.Culprits;
+import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
     public final TaskResultCache results;
     public final VerificationScheduler scheduler;
     public final Progress progress;
-    public final VerificationBackend.InferenceMode inference;
+    public final InferenceMode inference;
     public final InferredLemmas lemmas;
     public final Instances<P> instances;
     public final Culprits culprits;
@@ -71,7 +71,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
             ProtocolCodeDigests code,
             TaskResultCache results,
             VerificationScheduler scheduler,
-            VerificationBackend.Setup setup) {
+            VerificationSetup setup) {
         this.protocol = protocol;
         this.read = read;
         this.system = system;
@@ -162,7 +162,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 code.ofStatement(claim),
                 only(form, claim),
                 session.groups(),
-                ApiTypeFactory.searching(options),
+                options.searching(),
                 List.of(options.runningInAll(), options.largestRun(), options.phases(), options.states()));
     }
 
@@ -219,7 +219,7 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 with,
                 wanted,
                 options,
-                inference == VerificationBackend.InferenceMode.PROVE,
+                inference == InferenceMode.PROVE,
                 results,
                 scheduler,
                 this::executor,
@@ -236,8 +236,8 @@ public final class ObligationContext<P extends RoundProcess<?, ?>> {
                 of,
                 session.groups(),
                 options,
-                inference == VerificationBackend.InferenceMode.PROVE && !options.quick(),
-                scheduler.prover(ApiTypeFactory.searching(options), Attempt.Stage.RUNS),
+                inference == InferenceMode.PROVE && !options.quick(),
+                scheduler.prover(options.searching(), Attempt.Stage.RUNS),
                 scheduler::isCancelled,
                 told);
     }

@@ -2,11 +2,11 @@ package dev.earshot.verifier.pipeline.proof;
 
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.util.Optional;
 
 /**

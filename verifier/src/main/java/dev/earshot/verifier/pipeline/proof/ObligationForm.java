@@ -1,9 +1,9 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
 import java.util.Optional;
 
 /** An obligation as it is tried: in its own round, or with the earlier rounds of its phase. */

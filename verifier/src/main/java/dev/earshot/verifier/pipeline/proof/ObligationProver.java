@@ -1,29 +1,28 @@
 package dev.earshot.verifier.pipeline.proof;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.ApiTypeFactory;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision.InSmallGroups;
 import dev.earshot.verifier.pipeline.proof.ShortAttempts.ShortProof;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.session.VerificationScheduler;
-import dev.earshot.verifier.session.Workers;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.GuidedClaim;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.prove.session.Workers;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
+import dev.earshot.verifier.prove.smt.SmallGroups;
+import dev.earshot.verifier.refute.Counterexamples;
+import dev.earshot.verifier.refute.Culprits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -133,7 +132,7 @@ public final class ObligationProver {
     public void noteOverruled(Set<String> broken) {
         for (String claim : broken) {
             List<ProofObligation> support = obligations.stream()
-                    .filter(each -> each.kind() != Obligation.Kind.POSSIBLE)
+                    .filter(each -> each.kind() != ProofObligation.Kind.POSSIBLE)
                     .filter(each -> each.isFoundation() || each.claim().equals(claim))
                     .toList();
             if (support.stream().anyMatch(each -> each.claim().equals(claim))
@@ -518,8 +517,7 @@ public final class ObligationProver {
     /** Which parts of the claim that the run breaks are false, as reports say it. */
     public static List<Verdict.FalsePart> parts(Culprits culprits, String className, Trace trace) {
         return culprits.of(trace).stream()
-                .map(part -> new Verdict.FalsePart(
-                        part.text(), ApiTypeFactory.place(className, part.where()), part.bindings()))
+                .map(part -> new Verdict.FalsePart(part.text(), Place.of(className, part.where()), part.bindings()))
                 .toList();
     }
 }

@@ -1,14 +1,13 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.ApiTypeFactory;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Bounds;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.logic.transition.RoundRelation;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Bounds;
+import dev.earshot.verifier.prove.smt.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ final class ObligationVerdicts {
     ObligationReport report(ProofObligation obligation, Verdict verdict, long effort, long start, boolean cached) {
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return new ObligationReport(
-                obligation.name(), ApiTypeFactory.place(className, obligation.where()), verdict, effort, time, cached);
+                obligation.name(), Place.of(className, obligation.where()), verdict, effort, time, cached);
     }
 
     /** A proof counts only if its premises are known to be possible. */
@@ -51,7 +50,7 @@ final class ObligationVerdicts {
 
     /** The verdict on an obligation without a proof, and without a counterexample that can be executed. */
     Verdict unproved(ProofObligation obligation, @Nullable Outcome outcome) {
-        if (obligation.kind() == Obligation.Kind.POSSIBLE) {
+        if (obligation.kind() == ProofObligation.Kind.POSSIBLE) {
             return switch (session.possibility(obligation)) {
                 case NONE -> new Verdict.Vacuous(whyImpossible(obligation));
                 case SEEN ->

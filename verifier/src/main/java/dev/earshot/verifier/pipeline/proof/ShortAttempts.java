@@ -1,20 +1,19 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.BoundedCheck;
-import dev.earshot.verifier.smt.ModelQuery;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.BoundedCheck;
+import dev.earshot.verifier.prove.smt.ModelQuery;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
+import dev.earshot.verifier.prove.smt.SmallGroups;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,7 +259,7 @@ final class ShortAttempts {
     }
 
     private Optional<Outcome.Proved> recall(ObligationForm form) {
-        return !hasMemory || form.single().kind() == Obligation.Kind.POSSIBLE
+        return !hasMemory || form.single().kind() == ProofObligation.Kind.POSSIBLE
                 ? Optional.empty()
                 : session.memory().recalled(form.sequent());
     }

@@ -2,20 +2,19 @@ package dev.earshot.verifier.pipeline.proof;
 
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.pipeline.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision.InSmallGroups;
 import dev.earshot.verifier.pipeline.proof.ShortAttempts.ShortProof;
-import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.store.TaskResultCache;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
+import dev.earshot.verifier.prove.smt.SmallGroups;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +180,7 @@ final class SingleObligationProver {
         ProofObligation asked = form.asked();
         Outcome outcome = attempt.outcome();
         Verdict verdict;
-        if (outcome instanceof Outcome.Refuted refuted && asked.kind() != Obligation.Kind.POSSIBLE) {
+        if (outcome instanceof Outcome.Refuted refuted && asked.kind() != ProofObligation.Kind.POSSIBLE) {
             Shown shown = counterexamples.of(form.single(), form.composed(), refuted);
             verdict = shown.verdict();
             outcome = shown.model();
@@ -233,7 +232,7 @@ final class SingleObligationProver {
 
     /** Whether it speaks only of larger groups than are known to be allowed, of which everything is true. */
     private boolean isOfNoGroup(ProofObligation obligation, Sequent sequent) {
-        return obligation.kind() == Obligation.Kind.POSSIBLE
+        return obligation.kind() == ProofObligation.Kind.POSSIBLE
                 && session.possibility(sequent.hypotheses()) != Session.Possibility.SEEN;
     }
 }

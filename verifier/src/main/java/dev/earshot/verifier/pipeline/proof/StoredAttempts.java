@@ -1,13 +1,13 @@
 package dev.earshot.verifier.pipeline.proof;
 
 import dev.earshot.verifier.Options;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.session.Memo;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover.Patience;
 import dev.earshot.verifier.store.KeptText;
-import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report.launch;
 
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.variation.thresholds;
 
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

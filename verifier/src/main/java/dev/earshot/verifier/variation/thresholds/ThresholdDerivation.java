@@ -2,7 +2,6 @@ package dev.earshot.verifier.variation.thresholds;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.account.ClaimStatusTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -13,13 +12,14 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.inference.Pasted;
-import dev.earshot.verifier.inference.clauses.JavaAccess;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.infer.clauses.JavaAccess;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.variation.Pasted;
 import dev.earshot.verifier.variation.thresholds.DerivedCondition.Limit;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedElement;
@@ -109,7 +109,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
                     protocol.name() + " has " + parameters + " parameters, and a condition is derived" + " on at most "
                             + ConditionForm.MOST_PARAMETERS + "; make some of them constants");
         }
-        RoundSystem system = reader.read(protocol).orElseThrow().model();
+        RoundSystem system = reader.read(protocol).orElseThrow();
         this.protocol = protocol;
         this.isSelection = !selected.isEmpty();
         this.claims = new LinkedHashSet<>(isSelection ? selected : Goals.of(protocol.spec()));
@@ -143,7 +143,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         }
         Protocol<P> free = protocol.withClaims(spec -> spec.include(protocol.spec(), this::isKept));
         ConditionProposer proposer = new ConditionProposer(form, grid.points());
-        RoundSystem system = reader.read(free).orElseThrow().model();
+        RoundSystem system = reader.read(free).orElseThrow();
         Optional<DerivedCondition> derived = Optional.empty();
         while (derived.isEmpty()) {
             Set<String> searched = new LinkedHashSet<>(claims);

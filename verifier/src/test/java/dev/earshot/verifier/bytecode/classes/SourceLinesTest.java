@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.classes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.CodePlace;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

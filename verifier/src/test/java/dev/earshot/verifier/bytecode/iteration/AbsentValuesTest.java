@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.independence.CodeFacts;
-import dev.earshot.verifier.independence.Phases;
+import dev.earshot.verifier.explore.independence.CodeFacts;
+import dev.earshot.verifier.explore.independence.Phases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,9 +41,9 @@ class IdiomsTest {
     @MethodSource("names")
     void the_reading_agrees_with_the_code_and_a_misreading_does_not(String name) throws ClassNotFoundException {
         Protocol<?> protocol = compiled.protocol(name);
-        RoundSystem wrong = read(name + "Other").orElseThrow().model();
+        RoundSystem wrong = read(name + "Other").orElseThrow();
 
-        Validator.validate(protocol, read(name).orElseThrow().model(), SEED, 60);
+        Validator.validate(protocol, read(name).orElseThrow(), SEED, 60);
         assertThatThrownBy(() -> Validator.validate(protocol, wrong, SEED, 1_000))
                 .hasMessageContaining("differs from what the code does");
     }
@@ -53,11 +53,7 @@ class IdiomsTest {
     @MethodSource("names")
     void both_variants_agree_with_their_code_in_many_cases(String name) throws ClassNotFoundException {
         for (String variant : List.of(name, name + "Other")) {
-            Validator.validate(
-                    compiled.protocol(variant),
-                    read(variant).read().orElseThrow().model(),
-                    SEED + 1,
-                    400);
+            Validator.validate(compiled.protocol(variant), read(variant).read().orElseThrow(), SEED + 1, 400);
         }
     }
 

@@ -125,13 +125,7 @@ class LogIdiomsTest {
 
     @Test
     void the_largest_key_of_a_sender_is_an_operator_of_send() {
-        assertThat(Reader.create()
-                        .read(latest(1))
-                        .orElseThrow()
-                        .model()
-                        .rounds()
-                        .get(0)
-                        .operatorsOfSend())
+        assertThat(Reader.create().read(latest(1)).orElseThrow().rounds().get(0).operatorsOfSend())
                 .hasSize(1);
     }
 

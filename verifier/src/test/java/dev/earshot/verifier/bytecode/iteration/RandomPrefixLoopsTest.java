@@ -35,8 +35,7 @@ class RandomPrefixLoopsTest {
             Reading reading = Reader.create().read(protocol);
             if (reading.refusals().isEmpty()) {
                 read++;
-                assertThatCode(() -> Validator.validate(
-                                protocol, reading.orElseThrow().model(), 1, 150))
+                assertThatCode(() -> Validator.validate(protocol, reading.orElseThrow(), 1, 150))
                         .as("%s", program)
                         .doesNotThrowAnyException();
             }

@@ -62,7 +62,7 @@ class StoredObjectsTest {
         assertThat(Reader.create().read(protocol(name)).refusals())
                 .anySatisfy(refusal -> assertThat(refusal.message()).contains(reason));
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(mended, reading.orElseThrow().model(), 1, 20);
+        Validator.validate(mended, reading.orElseThrow(), 1, 20);
     }
 
     private static Protocol<?> protocol(String name) throws ClassNotFoundException {

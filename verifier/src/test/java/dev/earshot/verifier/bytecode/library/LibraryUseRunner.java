@@ -7,8 +7,7 @@ import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.Refusal;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.validation.Validator;
 import dev.earshot.verifier.validation.WholeRunValidation;
 import java.io.IOException;
@@ -66,7 +65,7 @@ final class LibraryUseRunner {
                     program,
                     type.getName(),
                     reading.refusals().stream().map(Refusal::message).toList(),
-                    reading.read().map(TransitionSystem::model).flatMap(system -> fault(protocol, system, reading)));
+                    reading.read().flatMap(system -> fault(protocol, system, reading)));
         } catch (RuntimeException crash) {
             return new Outcome(program, type.getName(), List.of(), Optional.of("the reader throws " + crash));
         }

@@ -76,8 +76,7 @@ class MergesTest {
         merges.add(new Merge(SampleElementType.SEALED, "other.forEach(known::putIfAbsent)"));
 
         for (Protocol<?> protocol : protocols(merges, directory)) {
-            Validator.validate(
-                    protocol, Reader.create().read(protocol).orElseThrow().model(), 1, 12);
+            Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 12);
         }
     }
 

@@ -87,7 +87,7 @@ class NearMissesTest {
             assertThat(refusal.where().line()).isEqualTo(line);
         });
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(mended, reading.orElseThrow().model(), 1, 12);
+        Validator.validate(mended, reading.orElseThrow(), 1, 12);
         assertThat(Sampler.of(mended, 4).runs(2).rounds(6).sample().failure()).isEmpty();
     }
 

@@ -4,21 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.SequentialCompositionFacts;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.SequentialCompositionFacts;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The verifier's model keeps its data in fields, and the released records are views of it. */
+/** The verifier's model keeps its data in fields. */
 class ModelTest {
-    private final RoundSystem sequence = Reader.create()
-            .read(Protocol.of(() -> new Toys.Bits(1, 1)))
-            .orElseThrow()
-            .model();
+    private final RoundSystem sequence =
+            Reader.create().read(Protocol.of(() -> new Toys.Bits(1, 1))).orElseThrow();
 
     private RoundSystem copied(SequentialCompositionFacts sequencing) {
         RoundSystem it = sequence;
@@ -50,16 +47,5 @@ class ModelTest {
         assertThat(obligations(copied(sequence.sequencing()))).isEqualTo(obligations(sequence));
         assertThat(obligations(withoutOpening)).isNotEqualTo(obligations(sequence));
         assertThat(withoutOpening).isNotEqualTo(sequence);
-    }
-
-    @Test
-    void a_round_trip_through_the_released_records_loses_nothing() {
-        assertThat(sequence.sequencing().handovers()).isNotEmpty();
-        assertThat(sequence.places().opening()).isPositive();
-        assertThat(sequence.view().model()).isEqualTo(sequence);
-        assertThat(sequence.view().unguided().model()).isEqualTo(sequence.unguided());
-        assertThat(Obligations.of(sequence))
-                .anyMatch(it -> it.origin() != OperationOrigin.STATEMENT)
-                .allMatch(it -> it.view().model().equals(it));
     }
 }

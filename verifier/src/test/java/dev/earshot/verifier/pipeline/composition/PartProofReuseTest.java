@@ -13,8 +13,8 @@ import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
@@ -128,7 +128,7 @@ class PartProofReuseTest {
 
     private static Optional<String> obstacle(Protocol<Waiting> whole) {
         return new SequentialCompositionRule<>(
-                        whole, Reader.create().read(whole).orElseThrow().model(), SequenceSide.SECOND)
+                        whole, Reader.create().read(whole).orElseThrow(), SequenceSide.SECOND)
                 .obstacle();
     }
 

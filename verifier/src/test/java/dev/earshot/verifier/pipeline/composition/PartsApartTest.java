@@ -10,8 +10,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
@@ -145,7 +145,7 @@ class PartsApartTest {
         Protocol<Uncounted> whole = Protocol.of(Uncounted::new);
 
         assertThat(new SequentialCompositionRule<>(
-                                whole, Reader.create().read(whole).orElseThrow().model(), SequenceSide.SECOND)
+                                whole, Reader.create().read(whole).orElseThrow(), SequenceSide.SECOND)
                         .obstacle())
                 .hasValue("it takes every value to count in distinct(), and an empty Optional does not");
     }

@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.specs.parts.SequenceSide;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -147,7 +147,7 @@ class SequentialCompositionRuleTest {
 
     private static Optional<String> obstacle(Protocol<?> whole) {
         return new SequentialCompositionRule<>(
-                        whole, Reader.create().read(whole).orElseThrow().model(), SequenceSide.FIRST)
+                        whole, Reader.create().read(whole).orElseThrow(), SequenceSide.FIRST)
                 .obstacle();
     }
 

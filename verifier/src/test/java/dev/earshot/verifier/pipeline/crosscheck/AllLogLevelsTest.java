@@ -10,12 +10,13 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,13 +164,13 @@ class AllLogLevelsTest {
     /** Reads the code, validates it at the configured levels, and returns the survey that is still to run. */
     private static BranchSurvey survey(Class<?> type, VerificationScheduler scheduler) {
         Protocol<?> protocol = Protocol.of(type, Map.of());
-        VerificationBackend.Setup setup = new VerificationBackend.Setup(
+        VerificationSetup setup = new VerificationSetup(
                 ToyBudget.options().validating(200),
                 Progress.none(),
                 Reader.create(),
                 ProofStore.none(),
                 Optional.empty(),
-                VerificationBackend.InferenceMode.OFF,
+                InferenceMode.OFF,
                 Optional.empty());
         ReadProtocol<?> read = new ReadProtocol<>(
                 protocol,

@@ -15,27 +15,27 @@ import dev.earshot.specs.toy.ToyPriceVote;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.SecondSolver;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.VerificationBackend;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ComposedObligations;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.crosscheck.phases.PlantedCompositions;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
-import dev.earshot.verifier.session.VerificationScheduler;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ComposedObligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.ProtocolCodeDigests;
-import dev.earshot.verifier.store.TaskResultCache;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Vocabulary;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,8 +117,8 @@ class RequiredCheckTest {
     private Reading reading = Reader.create().read(protocol);
     private ObligationContext<Listener> context = new ObligationContext<>(
             protocol,
-            reading.read().orElseThrow().model(),
-            reading.orElseThrow().model(),
+            reading.read().orElseThrow(),
+            reading.orElseThrow(),
             new ProtocolCodeDigests(protocol),
             results,
             scheduler,
@@ -132,7 +132,7 @@ class RequiredCheckTest {
         scheduler.close();
     }
 
-    private static VerificationBackend.Setup setup(SecondSolver.Answer always) {
+    private static VerificationSetup setup(SecondSolver.Answer always) {
         SecondSolver second = new SecondSolver() {
             @Override
             public String name() {
@@ -144,13 +144,13 @@ class RequiredCheckTest {
                 return Collections.nCopies(scripts.size(), always);
             }
         };
-        return new VerificationBackend.Setup(
+        return new VerificationSetup(
                 ToyBudget.options().validating(200),
                 Progress.none(),
                 Reader.create(),
                 ProofStore.none(),
                 Optional.of(second),
-                VerificationBackend.InferenceMode.OFF,
+                InferenceMode.OFF,
                 Optional.empty());
     }
 
@@ -229,7 +229,7 @@ class RequiredCheckTest {
     /** A claim that only computed results satisfy is taken for proved of told ones. */
     private ProofsToCheck limitIfTold() {
         Protocol<ToyPriceVote> priced = ToyPriceVote.claiming(ToyPriceVote::claimLimit);
-        RoundSystem system = Reader.create().read(priced).orElseThrow().model();
+        RoundSystem system = Reader.create().read(priced).orElseThrow();
         return new ProofsToCheck(
                 new ObligationContext<>(
                         priced,
@@ -252,7 +252,7 @@ class RequiredCheckTest {
         Protocol<Listener> ending = Protocol.of(
                 Listener::new,
                 spec -> spec.termination("ends").then().then("few", g -> g.forAll(p -> p.heard <= g.n())));
-        RoundSystem system = Reader.create().read(ending).orElseThrow().model();
+        RoundSystem system = Reader.create().read(ending).orElseThrow();
         List<ProofObligation> all = Obligations.of(system);
         ProofObligation last = all.get(all.size() - 1);
         ComposedObligation right = new ComposedObligations(system).of(last).orElseThrow();
@@ -285,20 +285,21 @@ class RequiredCheckTest {
 
     /** The reading, where simplifying has made every claim true. */
     private static Reading withTrivialClaims(Reading right) {
-        RoundSystem system = right.orElseThrow().model();
+        RoundSystem system = right.orElseThrow();
         List<GuidedClaim> trivial = system.claims().stream()
                 .map(claim -> new GuidedClaim(
                         claim.kind(),
                         claim.name(),
                         claim.where(),
-                        List.of(new StatedClaim.At(0, Literal.TRUE, List.of()))))
+                        List.of(new GuidedClaim.At(0, Literal.TRUE, List.of()))))
                 .toList();
         return new Reading(
                 right.read(),
-                Optional.of(system.claiming(trivial, List.of()).view()),
+                Optional.of(system.claiming(trivial, List.of())),
                 List.of(),
                 right.notes(),
-                right.constants());
+                right.constants(),
+                right.trace());
     }
 
     @ParameterizedTest

@@ -21,13 +21,12 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.verifier.Disagreement;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
+import dev.earshot.verifier.refute.Instances;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +122,7 @@ class WholeRunSamplerTest {
         var system = Reader.create().read(read).orElseThrow();
         return sizes.stream()
                 .map(size -> new WholeRunSampler<P>(
-                                ProvedClaims.of(List.of(proved)), system.model(), List.of(), options, () -> false)
+                                ProvedClaims.of(List.of(proved)), system, List.of(), options, () -> false)
                         .of(groups, size, size == WholeRunSampler.ofLongRun(sizes)))
                 .toList();
     }
@@ -275,7 +274,7 @@ class WholeRunSamplerTest {
         Report report = verified(spec -> spec.given("large inputs", g -> g.forAll(p -> p.x >= 35)));
 
         assertThat(report.exitCode()).isZero();
-        assertThat(ReportNotes.of(report.notes()).forAuthors())
+        assertThat(report.details().notes().forAuthors())
                 .anyMatch(note -> note.startsWith("the proved claims were not tried on whole runs with n=1 k="));
         assertThat(report.notes()).anyMatch(note -> note.matches("ran .* 0 whole runs, and [1-9]\\d+ rounds agree.*"));
     }

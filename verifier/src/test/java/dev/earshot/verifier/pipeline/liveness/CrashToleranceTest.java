@@ -6,7 +6,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
@@ -28,8 +27,8 @@ class CrashToleranceTest {
     static LivenessRequirements liveness(Protocol<?> protocol) {
         Report report = ToyBudget.verifier().verify(protocol);
         assertThat(report.exitCode()).isZero();
-        assertThat(ClaimAccounting.liveness(report)).hasSize(1);
-        return ClaimAccounting.liveness(report).get(0);
+        assertThat(report.details().liveness()).hasSize(1);
+        return report.details().liveness().get(0);
     }
 
     private static Arguments row(Protocol<? extends Poll> poll, String crashes, IntUnaryOperator meaning) {
@@ -138,6 +137,6 @@ class CrashToleranceTest {
                                 .then("the coordinator is ready", g -> g.forAll(p -> g.at(p.coord()).ready))));
 
         assertThat(report.exitCode()).isEqualTo(1);
-        assertThat(ClaimAccounting.liveness(report)).isEmpty();
+        assertThat(report.details().liveness()).isEmpty();
     }
 }

@@ -10,7 +10,6 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -21,8 +20,8 @@ import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.pipeline.liveness.LivenessCheck.Findings;
 import dev.earshot.verifier.pipeline.liveness.LivenessCheck.SuspectRound;
 import dev.earshot.verifier.pipeline.liveness.Polls.Poll;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.TaskResultCache;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -198,7 +197,7 @@ class EarlyClosingCheckTest {
         Report report = ToyBudget.verifier().verify(Polls.of(Polls.Unreadable::new));
 
         assertThat(report.exitCode()).isEqualTo(2);
-        assertThat(ClaimAccounting.liveness(report)).isEmpty();
+        assertThat(report.details().liveness()).isEmpty();
     }
 
     @Tag("medium")
@@ -223,8 +222,8 @@ class EarlyClosingCheckTest {
         Report warm = verifier.verify(Polls.hasty());
 
         assertThat(LivenessRequirements.warningsOf(patient)).isEmpty();
-        assertThat(ClaimAccounting.liveness(cold)).containsExactly(liveness(Polls.hasty()));
-        assertThat(ClaimAccounting.liveness(warm)).isEqualTo(ClaimAccounting.liveness(cold));
+        assertThat(cold.details().liveness()).containsExactly(liveness(Polls.hasty()));
+        assertThat(warm.details().liveness()).isEqualTo(cold.details().liveness());
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile))
                     .anySatisfy(file -> assertThat(file).content().contains("has enough on hearing"));

@@ -6,7 +6,7 @@ import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.ToyBudget;
-import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,15 +1,15 @@
 package dev.earshot.verifier.pipeline.liveness;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.counterexample.Counterexamples;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.refute.Counterexamples;
+import dev.earshot.verifier.refute.Instances;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -27,8 +27,7 @@ final class ReadChain {
         this.protocol = protocol;
         this.system = Reader.create()
                 .readWithRules(protocol, rules::add, output -> {})
-                .orElseThrow()
-                .model();
+                .orElseThrow();
         this.chain = system.terminations().get(0);
     }
 

@@ -8,8 +8,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.prove.cache.StoredTerm;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,10 +52,7 @@ class InferredLemmasTest {
                 List.of(),
                 List.of());
 
-        assertThat(lemmas.rounds(Reader.create()
-                        .read(Protocol.of(Opened::new))
-                        .orElseThrow()
-                        .model()))
+        assertThat(lemmas.rounds(Reader.create().read(Protocol.of(Opened::new)).orElseThrow()))
                 .isEqualTo(Map.of("early", "at the start", "late", "after Open and Again"));
     }
 

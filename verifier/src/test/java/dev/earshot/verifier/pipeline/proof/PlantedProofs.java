@@ -3,14 +3,14 @@ package dev.earshot.verifier.pipeline.proof;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.Session;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.store.TaskResultCache;
 import java.util.List;
 
 /** A fault of the prover, for tests of the checks that are to catch one. */
@@ -20,8 +20,7 @@ public final class PlantedProofs {
     /** Stores a short proof of each obligation of the claim, true or not. Such a proof has not had its bounded check. */
     public static void store(Protocol<?> protocol, String claim, Options options, ProofStore store) {
         Prover prover = new Prover(options.proving());
-        Session session =
-                new Session(Reader.create().read(protocol).orElseThrow().model(), prover);
+        Session session = new Session(Reader.create().read(protocol).orElseThrow(), prover);
         ProofsByPremises proofs =
                 new ProofsByPremises(session, prover, options.proving(), new TaskResultCache(store, () -> false));
         Sequent trivial = new Sequent("trivial", List.of(), new Sequent.Labelled("true", Literal.TRUE));

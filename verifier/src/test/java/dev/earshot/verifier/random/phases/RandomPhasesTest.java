@@ -6,19 +6,18 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.obligation.ComposedObligations;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.ProofObligation;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.ComposedObligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.reduction.encoding.EncodingFeature;
+import dev.earshot.verifier.prove.smt.ProofSearch;
+import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.SearchResult;
+import dev.earshot.verifier.prove.smt.Settings;
+import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.random.phases.TallyProtocol.Claim;
-import dev.earshot.verifier.reduction.encoding.EncodingFeature;
-import dev.earshot.verifier.smt.ProofSearch;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.SearchResult;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.smt.strategy.ProofStrategy;
-import dev.earshot.verifier.transition.RoundSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +74,7 @@ class RandomPhasesTest {
         for (TallyProtocol protocol : protocols) {
             Reading reading = Reader.create().read(Protocol.of(classes.loadClass(protocol.name()), Map.of()));
             assertThat(reading.refusals()).as(protocol.source()).isEmpty();
-            RoundSystem system = reading.system().orElseThrow().model();
+            RoundSystem system = reading.system().orElseThrow();
             protocol.claims().forEach(claim -> decisions.add(decided(protocol, system, claim)));
         }
 
@@ -114,7 +113,7 @@ class RandomPhasesTest {
         RoundSystem system = whole.withInvariants(Set.of(claim.name()));
         ProofObligation kept = Obligations.of(system).stream()
                 .filter(each ->
-                        each.kind() == Obligation.Kind.KEPT && each.claim().equals(claim.name()))
+                        each.kind() == ProofObligation.Kind.KEPT && each.claim().equals(claim.name()))
                 .findFirst()
                 .orElseThrow();
         Sequent composed =

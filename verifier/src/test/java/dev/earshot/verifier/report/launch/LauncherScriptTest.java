@@ -2,6 +2,7 @@ package dev.earshot.verifier.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.engine.plumbing.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,8 @@ class LauncherScriptTest {
     void words_are_quoted_where_a_shell_would_change_them() {
         assertThat(ShellWords.line(List.of("a/b.json", "my votes", "it's", "$HOME", "")))
                 .isEqualTo("a/b.json 'my votes' 'it'\\''s' '$HOME' ''");
-        assertThat(ShellWords.quoted("C:\\runs\\a.json", true)).isEqualTo("C:\\runs\\a.json");
-        assertThat(ShellWords.quoted("a;my votes", true)).isEqualTo("\"a;my votes\"");
+        assertThat(ShellWords.forWindows("C:\\runs\\a.json")).isEqualTo("C:\\runs\\a.json");
+        assertThat(ShellWords.forWindows("a;my votes")).isEqualTo("\"a;my votes\"");
     }
 
     private static Path executable(Path file) throws IOException {

@@ -19,8 +19,7 @@ class PointGridTest {
     private PointGrid grid(Condition<Unguarded> range) {
         Protocol<Unguarded> protocol =
                 Protocol.of(() -> new Unguarded(1, 1)).withClaims(spec -> spec.constrain("range", range));
-        ranges =
-                new ParameterRanges(Reader.create().read(protocol).orElseThrow().model());
+        ranges = new ParameterRanges(Reader.create().read(protocol).orElseThrow());
         assertThat(ranges.kept).containsExactly("range");
         return PointGrid.of(FORM, ranges);
     }

@@ -1,16 +1,15 @@
 package dev.earshot.verifier.pipeline.crosscheck.phases;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ComposedPhase;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.GoodRoundChain;
-import dev.earshot.verifier.transition.GuidedClaim;
-import dev.earshot.verifier.transition.RoundSystem;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.GoodRoundChain;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ComposedPhase;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -119,7 +118,7 @@ public final class CompositionCheck {
         List<GuidedClaim> stated = new ArrayList<>(
                 system.claims().stream().filter(GuidedClaim::isLemma).toList());
         for (GoodRoundChain chain : system.terminations()) {
-            if (single.kind() == Obligation.Kind.LINK && chain.name().equals(single.claim())) {
+            if (single.kind() == ProofObligation.Kind.LINK && chain.name().equals(single.claim())) {
                 known.addAll(premises.conditions(chain.links().get(step), place));
                 Optional<GuidedClaim> reached = step == 0
                         ? chain.start()

@@ -16,19 +16,19 @@ import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.obligation.ComposedObligation;
-import dev.earshot.verifier.obligation.ComposedObligations;
-import dev.earshot.verifier.obligation.ComposedPhase;
-import dev.earshot.verifier.obligation.Obligation.Kind;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.OperationOrigin;
-import dev.earshot.verifier.obligation.Premises;
-import dev.earshot.verifier.obligation.ProofObligation;
-import dev.earshot.verifier.transition.RoundSystem;
-import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ComposedObligations;
+import dev.earshot.verifier.prove.obligation.ComposedPhase;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.OperationOrigin;
+import dev.earshot.verifier.prove.obligation.Premises;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.ProofObligation.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -129,7 +129,7 @@ class CompositionCheckTest {
     }
 
     private static final RoundSystem SYSTEM =
-            Reader.create().read(Protocol.of(Mixer::new)).orElseThrow().model();
+            Reader.create().read(Protocol.of(Mixer::new)).orElseThrow();
     private static final List<ComposedObligation> ALL = composed();
 
     private static List<ComposedObligation> composed() {

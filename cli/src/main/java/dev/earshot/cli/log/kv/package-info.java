@@ -1,5 +1,0 @@
-/** A key-value state machine with the semantics of Redis's strings. */
-@NullMarked
-package dev.earshot.cli.log.kv;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Serves the key-value store to Redis clients, in RESP2. */
-@NullMarked
-package dev.earshot.cli.log.resp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Serves the key-value store to Redis clients, in RESP2. */
+@NullMarked
+package dev.earshot.log.service.resp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Hashes, files and quoting, for all modules. Nothing here knows of algorithms. */
+@NullMarked
+package dev.earshot.specs.engine.plumbing;
+
+import org.jspecify.annotations.NullMarked;

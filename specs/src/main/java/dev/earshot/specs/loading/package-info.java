@@ -1,5 +1,0 @@
-/** Which compiled classes are meant when a protocol is named: its own, and those that hold its claims. */
-@NullMarked
-package dev.earshot.specs.loading;
-
-import org.jspecify.annotations.NullMarked;

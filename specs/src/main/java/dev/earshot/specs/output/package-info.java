@@ -1,5 +1,0 @@
-/** Controls what the code of an algorithm prints or logs. */
-@NullMarked
-package dev.earshot.specs.output;
-
-import org.jspecify.annotations.NullMarked;

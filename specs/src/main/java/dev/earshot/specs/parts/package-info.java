@@ -1,5 +1,0 @@
-/** The parts of a sequence, as its engines and claims see them. */
-@NullMarked
-package dev.earshot.specs.parts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Searches runs among a few blocks of equal processes, whose sizes are unknown. */
-@NullMarked
-package dev.earshot.verifier.counterexample.blocks;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Searches runs from the initial states, with several engines in the order of one table. */
-@NullMarked
-package dev.earshot.verifier.counterexample.runs;
-
-import org.jspecify.annotations.NullMarked;

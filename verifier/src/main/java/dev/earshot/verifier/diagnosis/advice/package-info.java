@@ -1,5 +1,0 @@
-/** Finds out why a claim is open, and what its author should do next. */
-@NullMarked
-package dev.earshot.verifier.diagnosis.advice;
-
-import org.jspecify.annotations.NullMarked;

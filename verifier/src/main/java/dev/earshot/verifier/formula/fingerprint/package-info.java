@@ -1,2 +1,0 @@
-/** Hashes of terms that are the same in every JVM. */
-package dev.earshot.verifier.formula.fingerprint;

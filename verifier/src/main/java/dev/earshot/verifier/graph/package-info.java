@@ -1,2 +1,0 @@
-/** Directed graphs of numbered nodes. */
-package dev.earshot.verifier.graph;

@@ -1,5 +1,0 @@
-/** The small groups in which lemmas are tried, and their quorums. */
-@NullMarked
-package dev.earshot.verifier.inference.groups;
-
-import org.jspecify.annotations.NullMarked;

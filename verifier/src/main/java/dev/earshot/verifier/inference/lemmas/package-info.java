@@ -1,5 +1,0 @@
-/** The files in which a project keeps inferred lemmas, as untrusted input: docs/formats/lemmas.md. */
-@NullMarked
-package dev.earshot.verifier.inference.lemmas;
-
-import org.jspecify.annotations.NullMarked;

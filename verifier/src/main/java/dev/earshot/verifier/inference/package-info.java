@@ -1,2 +1,0 @@
-/** Finds invariants from which the claims of an algorithm follow. */
-package dev.earshot.verifier.inference;

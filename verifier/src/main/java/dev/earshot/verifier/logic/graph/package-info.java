@@ -1,0 +1,2 @@
+/** Directed graphs of numbered nodes. */
+package dev.earshot.verifier.logic.graph;

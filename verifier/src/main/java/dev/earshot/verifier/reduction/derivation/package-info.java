@@ -1,5 +1,0 @@
-/** The untrusted search for the kernel's derivation of a clause. */
-@NullMarked
-package dev.earshot.verifier.reduction.derivation;
-
-import org.jspecify.annotations.NullMarked;

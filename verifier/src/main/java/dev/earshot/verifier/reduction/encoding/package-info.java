@@ -1,5 +1,0 @@
-/** The choice of axioms and triggers for a proof attempt, as data. */
-@NullMarked
-package dev.earshot.verifier.reduction.encoding;
-
-import org.jspecify.annotations.NullMarked;

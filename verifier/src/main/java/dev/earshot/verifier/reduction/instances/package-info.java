@@ -1,5 +1,0 @@
-/** Chooses the instances of quantifiers and of counting arguments that a model of the instances so far violates. */
-@NullMarked
-package dev.earshot.verifier.reduction.instances;
-
-import org.jspecify.annotations.NullMarked;

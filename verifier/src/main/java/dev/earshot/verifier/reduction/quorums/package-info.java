@@ -1,5 +1,0 @@
-/** Quorum arguments with liars: few sets are compared, each by its honest members and by its liars. */
-@NullMarked
-package dev.earshot.verifier.reduction.quorums;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds out whether the sizes that a model gives to some sets fit the Venn regions that a process can be in. */
-@NullMarked
-package dev.earshot.verifier.reduction.regions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Relates what a process counts in its mailbox to what the senders hold. */
-@NullMarked
-package dev.earshot.verifier.reduction.senders;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Boolean circuits over linear inequalities, built and evaluated without a solver. */
-@NullMarked
-package dev.earshot.verifier.smt.circuit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps native libraries unpacked between starts. */
-@NullMarked
-package dev.earshot.verifier.smt.library;
-
-import org.jspecify.annotations.NullMarked;

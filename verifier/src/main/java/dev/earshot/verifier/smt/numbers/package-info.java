@@ -1,5 +1,0 @@
-/** Replaces numbers that are too large for a search in small groups. */
-@NullMarked
-package dev.earshot.verifier.smt.numbers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The strategies by which a proof is searched, in the order in which they are tried. */
-@NullMarked
-package dev.earshot.verifier.smt.strategy;
-
-import org.jspecify.annotations.NullMarked;

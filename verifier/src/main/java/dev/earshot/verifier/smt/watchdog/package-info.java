@@ -1,5 +1,0 @@
-/** Bounds the time of native calls that may hang. */
-@NullMarked
-package dev.earshot.verifier.smt.watchdog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package dev.earshot.verifier.variation;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Place;
+import dev.earshot.verifier.Report.Refusal;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.obligation.ComposedObligations;
+import dev.earshot.verifier.prove.obligation.Obligations;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.SmallestGroups;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Part;
+import dev.earshot.verifier.prove.smt.Prover;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The relations read from an algorithm's code, and its proof obligations. Nothing has been proved. */
+public final class Extract {
+    private final String className;
+    private final List<Refusal> refusals;
+    private final Optional<RoundSystem> system;
+    private final List<ProofObligation> obligations;
+
+    private Extract(String className, Reading reading) {
+        this.className = className;
+        this.refusals = reading.refusals().stream()
+                .map(refusal -> new Refusal(Place.of(className, refusal.where()), refusal.toString()))
+                .toList();
+        this.system = reading.system();
+        this.obligations = system.map(Obligations::of).orElse(List.of());
+    }
+
+    /** Reads an algorithm. */
+    public static Extract of(Reader reader, Protocol<?> protocol) {
+        return new Extract(protocol.type().getName(), reader.read(protocol));
+    }
+
+    /** Why the code cannot be read; if there are refusals, everything else is empty. */
+    public List<Refusal> refusals() {
+        return refusals;
+    }
+
+    /** The relations as text, ending in a newline; empty if the code was refused. */
+    public String relations() {
+        return system.map(RoundSystem::print).orElse("");
+    }
+
+    /** The obligations, in the order in which reports show it. */
+    public List<Goal> goals() {
+        return obligations.stream()
+                .map(obligation ->
+                        new Goal(obligation.name(), obligation.claim(), Place.of(className, obligation.where())))
+                .toList();
+    }
+
+    /**
+     * One obligation.
+     *
+     * @param name what reports call it; unique in its algorithm
+     * @param claim the claim that it belongs to
+     * @param where the line of the claim, or of the operation that must be defined
+     */
+    public record Goal(String name, String claim, Place where) {}
+
+    /**
+     * The ways in which the goal can be shown, one of which is enough; usually there is one. The name says which of
+     * several alternatives is shown. A goal that a small group refutes in its own round is given with the earlier
+     * rounds of its phase.
+     *
+     * @throws IllegalArgumentException if there is no such goal
+     */
+    public List<Part.Way> ways(Goal goal) {
+        ProofObligation wanted = obligations.stream()
+                .filter(obligation -> obligation.name().equals(goal.name()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(className + " has no obligation \"" + goal.name() + "\""));
+        Prover prover = new Prover(Options.usual().proving());
+        List<Part.Way> ways = new ArrayList<>();
+        List<Sequent> sequents = new ComposedObligations(system.orElseThrow())
+                .of(wanted)
+                .filter(any -> isRefuted(prover, wanted.alternatives().get(0)))
+                .map(composed -> List.of(composed.sequent()))
+                .orElse(wanted.alternatives());
+        for (Sequent sequent : sequents) {
+            ways.add(new Part.Way(sequent.goal().label(), prover.parts(sequent)));
+        }
+        return ways;
+    }
+
+    private boolean isRefuted(Prover prover, Sequent sequent) {
+        return !(prover.glance(sequent) instanceof Outcome.Proved)
+                && prover.searched(
+                                List.of(sequent),
+                                SmallestGroups.of(prover, system.orElseThrow()).least())
+                        .get(0)
+                        .refuted()
+                        .isPresent();
+    }
+}
