@@ -111,6 +111,19 @@ final class CompareCommand extends Question {
         }
     }
 
+    private void noteReleases(Console console) {
+        List<String> releases = Stream.of(first, second)
+                .flatMap(folder -> StoredSummary.in(console.resolve(folder)).stream())
+                .flatMap(summary -> Stream.ofNullable(summary.environment().get("earshot")))
+                .distinct()
+                .toList();
+        if (releases.size() > 1) {
+            console.err()
+                    .println("note: the runs are those of Earshot " + String.join(" and ", releases)
+                            + ", so a difference may come from the runtime");
+        }
+    }
+
     private boolean isInEither(Console console, Key key, String value) {
         return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), key, value));
     }
@@ -156,6 +169,7 @@ final class CompareCommand extends Question {
         if (ignored.contains(Key.TIMEOUT)) {
             requireNamedRules(console, comparison);
         }
+        noteReleases(console);
         comparison = withGoal(comparison);
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
         Map<Compared, CostRatio> open = comparison.undecided(threshold);

@@ -182,6 +182,25 @@ class FrozenStudiesTest {
                 .hasSameBinaryContentAs(frozen(FrozenRelease.NINTH, "outage", "begun/experiment.txt"));
     }
 
+    @Test
+    void a_comparison_names_the_releases_if_they_differ() {
+        Path older = frozen(FrozenRelease.NINTH, "outage", "begun");
+        CommandResult.in(
+                folder,
+                "experiment",
+                frozen(FrozenRelease.NINTH, "outage", "experiment.yaml"),
+                "--set=rules=0.8",
+                "--set=warm-up=0",
+                "--out=new");
+
+        assertThat(CommandResult.in(folder, "experiment", "compare", older, "new", "--ignore=warm-up")
+                        .err())
+                .contains("those of Earshot 0.8.0 and ");
+        assertThat(CommandResult.in(folder, "experiment", "compare", older, older)
+                        .err())
+                .isEmpty();
+    }
+
     private void assertIsExtended(FrozenRelease release, String study) throws IOException {
         CommandResult extended = extend(release, study);
 

@@ -111,7 +111,7 @@ public record RuleSet(String row, int switches) {
             boolean isOn = change.group(1).equals("+");
             if (isOn && word.equals(WINDOW)) {
                 return Optional.of(
-                        "the rule window was removed in 0.10.0; leave it out, since flow-control replaces it");
+                        "the rule window was removed in 0.10.0; leave it out, and have flow-control on in its place");
             }
             if (!isOn && ALWAYS_ON.contains(word)) {
                 return Optional.of("the rule " + word + " is always on since 0.10.0; leave its switch out");
@@ -120,16 +120,22 @@ public record RuleSet(String row, int switches) {
         return Optional.empty();
     }
 
-    /** As {@link #parse}, but the default replaces a removed row, and removed switches are skipped. */
+    /**
+     * As {@link #parse}, but the default replaces a removed row, flow control replaces the window, and the other
+     * removed switches are skipped.
+     */
     public static RuleSet parseStored(String given) {
         String text = pinned(given);
         String name = rowIn(text);
         RuleSet rules =
                 REMOVED_ROWS.contains(name) ? DEFAULT : row(name).orElseThrow(() -> new UnknownFormException(given));
         String changes = text.substring(name.length()).stripTrailing();
+        boolean hasWindow = name.equals("0.7");
         int end = 0;
         for (Matcher change = CHANGE.matcher(changes); change.find(); end = change.end()) {
-            if (!change.group(2).equals(WINDOW) && !ALWAYS_ON.contains(change.group(2))) {
+            if (change.group(2).equals(WINDOW)) {
+                hasWindow = change.group(1).equals("+");
+            } else if (!ALWAYS_ON.contains(change.group(2))) {
                 RuntimeRule rule = rule(change.group(2));
                 rules = change.group(1).equals("+") ? rules.with(rule) : rules.without(rule);
             }
@@ -137,7 +143,7 @@ public record RuleSet(String row, int switches) {
         if (end < changes.length()) {
             throw new IllegalArgumentException("'" + changes.substring(end).strip() + "' is not + or - and a rule");
         }
-        return rules;
+        return hasWindow ? rules.with(FLOW_CONTROL) : rules;
     }
 
     private static String rowIn(String text) {

@@ -35,7 +35,8 @@ class RuleSetTest {
     @CsvSource({
         "0.5, 'the rules 0.5 were removed in 0.10.0; use default', default",
         "0.7 - window - memory, the rules 0.7 were removed, default - memory",
-        "0.8 + window, 'leave it out, since flow-control replaces it', 0.8",
+        "0.8 + window - flow-control, have flow-control on in its place, 0.8",
+        "0.7 - flow-control, the rules 0.7 were removed, default",
         "plain + telling - grace, the rule grace is always on, plain + telling"
     })
     void removed_rules_are_refused_with_their_replacement_unless_they_are_stored(

@@ -1,4 +1,4 @@
-/** Serves the key-value store to Redis clients, in RESP2. */
+/** Serves the key-value store to Redis clients, in RESP2 or RESP3. */
 @NullMarked
 package dev.earshot.log.service.resp;
 

@@ -6,8 +6,6 @@ public enum Tier {
     LEAN,
     /** Sets are compared with each other only, and not with the parts that they are made of. */
     WHOLE,
-    /** Another name for the axioms of {@link #RICH}. */
-    TRIPLES,
     /**
      * As {@link #WHOLE}, and patterns of several terms match at once. Z3 puts them off otherwise, and misses long
      * chains.
@@ -20,11 +18,5 @@ public enum Tier {
     /** As {@link #SENDERS}, but a set after the round is compared only with the same set before it. */
     NARROW,
     /** Only the sets of the processes at hand are compared, each by its honest members and by its liars. */
-    QUORUMS,
-    /** Another name for the axioms of {@link #QUORUMS}. */
-    SIDES,
-    /** Another name for the axioms of {@link #QUORUMS}. */
-    SPARSE,
-    /** Another name for the axioms of {@link #NARROW}. */
-    SHALLOW
+    QUORUMS
 }

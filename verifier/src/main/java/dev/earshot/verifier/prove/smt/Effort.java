@@ -10,9 +10,6 @@ package dev.earshot.verifier.prove.smt;
 public record Effort(long perCheck, long perSequent) {
     /** A leaf that takes more than this is nearly always not valid. */
     public static final Effort USUAL = new Effort(3_000_000, 6_000_000);
-    /** For an attempt that succeeds soon or not at all. */
-    public static final Effort SMALL = new Effort(1_000_000, 3_000_000);
-
     /** For a second attempt. */
     public static final Effort LARGE = new Effort(10_000_000, 20_000_000);
 

@@ -52,7 +52,7 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
         return new Settings(longer, finite, nMin, nCheck, nMax);
     }
 
-    /** The attempts for the strategies of a tier. A program that names few tiers thus gets the strategies that replace theirs. */
+    /** The attempts for the strategies of a tier. A tier that the settings lack gets the largest budget among them. */
     List<Attempt> attemptsOf(Tier tier) {
         List<Attempt> own = attempts.stream().filter(it -> it.tier() == tier).toList();
         return own.isEmpty()
@@ -69,15 +69,11 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
                 List.of(
                         new Attempt(Tier.LEAN, Effort.USUAL, seed),
                         new Attempt(Tier.WHOLE, Effort.USUAL, seed),
-                        new Attempt(Tier.TRIPLES, Effort.SMALL, seed),
                         new Attempt(Tier.EAGER, Effort.USUAL, seed),
                         new Attempt(Tier.RICH, Effort.LARGE, seed + 1),
                         new Attempt(Tier.SENDERS, new Effort(2_000_000, 4_000_000), seed),
                         new Attempt(Tier.NARROW, new Effort(2_000_000, 4_000_000), seed),
-                        new Attempt(Tier.QUORUMS, new Effort(5_000_000, 10_000_000), seed),
-                        new Attempt(Tier.SIDES, new Effort(5_000_000, 10_000_000), seed),
-                        new Attempt(Tier.SPARSE, new Effort(5_000_000, 10_000_000), seed),
-                        new Attempt(Tier.SHALLOW, Effort.SMALL, seed)),
+                        new Attempt(Tier.QUORUMS, new Effort(5_000_000, 10_000_000), seed)),
                 new Effort(20_000_000, 20_000_000),
                 1,
                 4,

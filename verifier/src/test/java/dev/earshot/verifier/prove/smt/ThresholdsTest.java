@@ -102,9 +102,7 @@ class ThresholdsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"TRIPLES", "SIDES", "SPARSE", "SHALLOW"})
+    @EnumSource
     void nor_does_any_tier_on_more_seeds(Tier tier) {
         assertSharp(tier, 1000L * (tier.ordinal() + 1), tier == Tier.QUORUMS ? 100 : 25);
     }

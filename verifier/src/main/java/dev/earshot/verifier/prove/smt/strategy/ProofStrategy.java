@@ -6,10 +6,6 @@ import static dev.earshot.verifier.prove.reduction.Tier.NARROW;
 import static dev.earshot.verifier.prove.reduction.Tier.QUORUMS;
 import static dev.earshot.verifier.prove.reduction.Tier.RICH;
 import static dev.earshot.verifier.prove.reduction.Tier.SENDERS;
-import static dev.earshot.verifier.prove.reduction.Tier.SHALLOW;
-import static dev.earshot.verifier.prove.reduction.Tier.SIDES;
-import static dev.earshot.verifier.prove.reduction.Tier.SPARSE;
-import static dev.earshot.verifier.prove.reduction.Tier.TRIPLES;
 import static dev.earshot.verifier.prove.reduction.Tier.WHOLE;
 
 import dev.earshot.verifier.logic.formula.Sequent;
@@ -122,10 +118,10 @@ public record ProofStrategy(
             case LEAN -> ClauseEncoding.LEAN;
             case WHOLE -> ClauseEncoding.WHOLE;
             case EAGER -> ClauseEncoding.EAGER;
-            case RICH, TRIPLES -> ClauseEncoding.RICH;
+            case RICH -> ClauseEncoding.RICH;
             case SENDERS -> ClauseEncoding.SENDERS;
-            case NARROW, SHALLOW -> ClauseEncoding.NARROW;
-            case QUORUMS, SIDES, SPARSE -> ClauseEncoding.QUORUMS;
+            case NARROW -> ClauseEncoding.NARROW;
+            case QUORUMS -> ClauseEncoding.QUORUMS;
         };
     }
 

@@ -181,7 +181,11 @@ class QuorumProofsTest {
 
     private void assertSharpBySides(Specification<Relay> right, Specification<Relay> wrong) {
         Prover sides = new Prover(new Settings(
-                List.of(new Settings.Attempt(Tier.SIDES, new Effort(5_000_000, 5_000_000), 0)), Effort.USUAL, 1, 1, 1));
+                List.of(new Settings.Attempt(Tier.QUORUMS, new Effort(5_000_000, 5_000_000), 0)),
+                Effort.USUAL,
+                1,
+                1,
+                1));
 
         assertThat(sides.glance(step(right))).isInstanceOf(Outcome.Proved.class);
         assertThat(sides.refute(step(wrong), 5)).isInstanceOf(SearchResult.Found.class);
