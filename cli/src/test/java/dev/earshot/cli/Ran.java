@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A command that was run in this JVM: how it ended and what it printed.
@@ -16,12 +17,26 @@ import java.util.function.UnaryOperator;
  */
 record Ran(int exit, String out, String err, String both) {
     static Ran in(Path directory, String... args) {
+        return in(directory, UnaryOperator.identity(), withoutDerivation(args));
+    }
+
+    /** Runs {@code verify} as users do. Other tests skip the good rounds, which would add half to their cost. */
+    static Ran deriving(Path directory, String... args) {
         return in(directory, UnaryOperator.identity(), args);
+    }
+
+    private static String[] withoutDerivation(String[] args) {
+        return args.length > 0 && args[0].equals("verify")
+                ? Stream.concat(
+                                Stream.of("verify", "--no-derive"),
+                                Stream.of(args).skip(1))
+                        .toArray(String[]::new)
+                : args;
     }
 
     /** Runs a command with {@link ToyCommandBudget}. */
     static Ran onToy(Path directory, String... args) {
-        return in(directory, ToyCommandBudget::limited, args);
+        return in(directory, ToyCommandBudget::limited, withoutDerivation(args));
     }
 
     private static Ran in(Path directory, UnaryOperator<Options> budgets, String... args) {

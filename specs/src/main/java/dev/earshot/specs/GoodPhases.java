@@ -48,6 +48,7 @@ public final class GoodPhases<P> {
     private final List<Link<P>> links = new ArrayList<>();
     private final List<Assumption<P>> pending = new ArrayList<>();
     private final Consumer<String> reserve;
+    private final Consumer<CrashClaim> claimCrashes;
     private Claim.OfState<P> start;
     private boolean hasGoal;
     private boolean isReplaced;
@@ -58,8 +59,17 @@ public final class GoodPhases<P> {
 
     private OptionalInt times = OptionalInt.empty();
 
-    /** @param reserve refuses a name that the specification has already */
-    GoodPhases(String name, StackTraceElement where, int roundsPerPhase, Consumer<String> reserve) {
+    /**
+     * @param reserve refuses a name that the specification has already
+     * @param claimCrashes adds a claim to the specification
+     */
+    GoodPhases(
+            String name,
+            StackTraceElement where,
+            int roundsPerPhase,
+            Consumer<String> reserve,
+            Consumer<CrashClaim> claimCrashes) {
+        this.claimCrashes = claimCrashes;
         this.roundsPerPhase = roundsPerPhase;
         this.reserve = reserve;
         this.name = name;
@@ -72,7 +82,10 @@ public final class GoodPhases<P> {
             int roundsPerPhase,
             Optional<Claim.OfState<P>> start,
             List<Link<P>> links) {
-        this(name, where, roundsPerPhase, any -> {});
+        this(name, where, roundsPerPhase, any -> {}, claim -> {
+            throw new ProtocolException("tolerates at " + ProtocolException.place(claim.where())
+                    + " is called on a copy of the termination \"" + name + "\"; append it to spec.termination(…)");
+        });
         this.start = start.orElse(null);
         this.links.addAll(links);
         this.hasGoal = true;
@@ -132,7 +145,7 @@ public final class GoodPhases<P> {
     }
 
     /**
-     * Lets the good rounds come so many times in a row. Call it last. The goal, and the claims of the other rounds, are
+     * Lets the good rounds come so many times in a row. Call it after the goal. The goal, and the claims of the other rounds, are
      * made of the last time only; the verifier infers what holds before.
      *
      * <pre>{@code
@@ -160,6 +173,34 @@ public final class GoodPhases<P> {
         links.addAll(GoodRoundRepetition.of(unrepeated, count, roundsPerPhase));
         List<String> reserved = unrepeated.stream().map(this::nameOf).toList();
         links.stream().map(this::nameOf).filter(it -> !reserved.contains(it)).forEach(reserve);
+        return this;
+    }
+
+    /**
+     * Claims that the good rounds come despite so many crashes, once the live processes hear each other and all take turns
+     * as coordinators. This is a further claim, which only the verifier checks. It fails if an edit makes the good rounds
+     * ask for more.
+     *
+     * <pre>{@code
+     * spec.termination("all decide")
+     *         .when(PerRound.uniformMoreThan(2, 3))
+     *         .then("all have decided", Consensus.allDecided())
+     *         .times(2)
+     *         .tolerates("fewer than n/3");
+     * }</pre>
+     *
+     * @param crashes as the verifier prints it: "fewer than" or "at most", then a sum of numbers and of multiples of n and
+     *     parameters, which may be divided by a number, as in {@code "at most f"} or {@code "fewer than (n - f)/2"}
+     * @throws ProtocolException if the text has another form
+     * @since 0.10.0
+     */
+    public GoodPhases<P> tolerates(String crashes) {
+        StackTraceElement stated = Spec.caller();
+        CrashBound bound = CrashBound.parse(crashes)
+                .orElseThrow(() -> new ProtocolException("tolerates at " + ProtocolException.place(stated) + ": \""
+                        + crashes + "\" is no bound on crashes; write it as in \"fewer than n/2\", \"at most f\" or"
+                        + " \"fewer than (n - f)/2\""));
+        claimCrashes.accept(new CrashClaim(name, crashes, bound, stated));
         return this;
     }
 

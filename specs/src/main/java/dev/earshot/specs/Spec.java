@@ -67,6 +67,8 @@ public final class Spec<P> {
     /** Null unless the author has stated {@link #decidesByMajority}. */
     private MajorityClaim majority;
 
+    private final List<CrashClaim> crashClaims = new ArrayList<>();
+
     /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
     public Spec(List<Class<?>> phase) {
         this(phase, new RoundOrder(0, phase.size()));
@@ -354,9 +356,25 @@ public final class Spec<P> {
 
     /** Termination as good phases. */
     public GoodPhases<P> termination(String name) {
-        GoodPhases<P> phases = new GoodPhases<>(unique(name), caller(), roundsPerPhase(), this::unique);
+        GoodPhases<P> phases =
+                new GoodPhases<>(unique(name), caller(), roundsPerPhase(), this::unique, this::claimCrashes);
         terminations.add(phases);
         return phases;
+    }
+
+    private void claimCrashes(CrashClaim claim) {
+        unique(claim.name());
+        crashClaims.add(claim);
+    }
+
+    /**
+     * The calls of {@link GoodPhases#tolerates}, in the order stated.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<CrashClaim> crashClaims() {
+        return List.copyOf(crashClaims);
     }
 
     /** A specification that only collects claims has no rounds. */
@@ -418,6 +436,13 @@ public final class Spec<P> {
         for (GoodPhases<P> phases : terminations.subList(known, terminations.size())) {
             phases.links().forEach(link -> reserve(phases.nameOf(link)));
         }
+        include(
+                other.crashClaims.stream()
+                        .filter(it -> wanted.test(it.termination()))
+                        .toList(),
+                CrashClaim::name,
+                wanted,
+                crashClaims);
         other.enforced().filter(it -> wanted.test(it.name())).ifPresent(it -> {
             enforce(it.name(), it.claim());
             enforced = it;
@@ -498,6 +523,16 @@ public final class Spec<P> {
                 into.add(each);
             }
         }
+    }
+
+    /**
+     * Whether something that is stated has this name.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasName(String name) {
+        return names.contains(name);
     }
 
     /** Takes the name for a statement of the running methods. */

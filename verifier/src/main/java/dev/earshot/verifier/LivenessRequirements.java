@@ -9,8 +9,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What the good rounds of one proved termination claim need on a stable network. It changes no verdict.
  *
- * @param crashes how many crashes they tolerate, as in {@code fewer than n/2} or {@code none}; absent if that depends on
- *     who crashes
+ * @param crashes how many crashes they tolerate, as in {@code fewer than n/2} or {@code none}; absent if no bound is
+ *     shown
+ * @param claimable the same if {@link dev.earshot.specs.GoodPhases#tolerates} can claim it
  * @param conditions what the live processes must meet, where a number of crashes does not say it all
  * @param from the name of the state in which the good rounds start, if the claim has one
  * @param text all of that as one sentence
@@ -22,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 public record LivenessRequirements(
         String claim,
         Optional<String> crashes,
+        Optional<String> claimable,
         List<String> conditions,
         Optional<String> from,
         String text,

@@ -192,6 +192,14 @@ public interface Progress {
     default void diagnosing(String termination) {}
 
     /**
+     * The verdicts are final, and the search begins for good rounds that lead to the goal.
+     *
+     * @hidden
+     */
+    @Internal
+    default void deriving() {}
+
+    /**
      * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.
      *
      * @hidden

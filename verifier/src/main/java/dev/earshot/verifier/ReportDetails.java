@@ -5,7 +5,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.UncheckedClaims;
 import dev.earshot.verifier.verdict.ReportNotes;
-import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.account.ClaimMessages;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ public record ReportDetails(
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness,
-        List<TerminationDiagnosis> terminations) {
+        TerminationAnswers terminations) {
     /** The details of a verification of the protocol. */
     public static ReportDetails of(
             Protocol<?> protocol,
@@ -50,7 +50,7 @@ public record ReportDetails(
             ReportNotes notes,
             Optional<InferenceSummary> inferred,
             List<LivenessRequirements> liveness,
-            List<TerminationDiagnosis> terminations) {
+            TerminationAnswers terminations) {
         List<ClaimStatusTable.Entry> stated =
                 ClaimStatusTable.of(protocol.spec()).entries();
         Map<String, String> rounds =
@@ -72,6 +72,6 @@ public record ReportDetails(
                 nothingClaimed,
                 inferred,
                 List.copyOf(liveness),
-                List.copyOf(terminations));
+                terminations);
     }
 }

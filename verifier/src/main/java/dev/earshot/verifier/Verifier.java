@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.pipeline.Verifications;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaDirectory;
@@ -91,7 +92,7 @@ public final class Verifier {
                 setup.second(),
                 mode,
                 setup.lemmas(),
-                setup.diagnoses()));
+                setup.help()));
     }
 
     /**
@@ -102,15 +103,18 @@ public final class Verifier {
      */
     @Internal
     public Verifier diagnosing() {
-        return new Verifier(new VerificationSetup(
-                setup.options(),
-                setup.progress(),
-                setup.reader(),
-                setup.store(),
-                setup.second(),
-                setup.inference(),
-                setup.lemmas(),
-                true));
+        return new Verifier(setup.with(TerminationHelp.DIAGNOSIS));
+    }
+
+    /**
+     * The same, and it derives good rounds where agreement is claimed without a termination, or the conditions of one are
+     * too weak. The protocol must be that of a class, since the derived claim is compiled beside it.
+     *
+     * @hidden
+     */
+    @Internal
+    public Verifier deriving() {
+        return new Verifier(setup.with(TerminationHelp.DERIVATION));
     }
 
     /**
@@ -135,7 +139,7 @@ public final class Verifier {
                 setup.second(),
                 InferenceMode.PROVE,
                 Optional.of(new LemmaDirectory(folder, saves)),
-                setup.diagnoses()));
+                setup.help()));
     }
 
     /**

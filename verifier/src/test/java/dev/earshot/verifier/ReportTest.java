@@ -10,6 +10,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.report.Samples;
 import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,8 @@ class ReportTest {
         return report(
                 List.of(),
                 ClaimAccounting.claims(protocol, asked, verdicts),
-                ReportDetails.of(protocol, asked, ReportNotes.NONE, Optional.empty(), List.of(), List.of()));
+                ReportDetails.of(
+                        protocol, asked, ReportNotes.NONE, Optional.empty(), List.of(), TerminationAnswers.NONE));
     }
 
     private static Report report(List<Refusal> refusals, List<ClaimReport> claims, ReportDetails details) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier;
 
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.verdict.ReportNotes;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,6 @@ public final class ToyDetails {
                 "NOTHING CLAIMED  Silent has no claims, so nothing was verified; give dev.earshot.specs.toy.ToyOneThirdRule a nested Specification",
                 Optional.empty(),
                 List.of(),
-                List.of());
+                TerminationAnswers.NONE);
     }
 }

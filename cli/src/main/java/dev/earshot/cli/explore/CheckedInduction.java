@@ -62,7 +62,7 @@ record CheckedInduction(Protocol<?> protocol, ExplorationOptions options, Induct
                 summary().steps()));
         lines.add("values tried: " + String.join(", ", summary().domains()));
         ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(note -> lines.add("note: " + note));
-        ClaimMessages.uncheckedMajority(protocol.spec())
+        ClaimMessages.leftToVerifier(protocol.spec())
                 .filter(any -> options.claims().isEmpty())
                 .ifPresent(note -> lines.add("note: " + note));
         return lines;

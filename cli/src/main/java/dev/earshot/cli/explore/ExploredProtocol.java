@@ -32,7 +32,7 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
         if (options().claims().contains(Violation.DEFINEDNESS)) {
             account.allowNoClaims();
         }
-        account.leaveMajorityToVerifier();
+        account.leaveToVerifier();
         record(account);
         return account;
     }

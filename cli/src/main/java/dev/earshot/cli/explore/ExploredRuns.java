@@ -122,7 +122,7 @@ record ExploredRuns(
         List<String> notes = new ArrayList<>();
         valuesNeeded.note(options.values()).ifPresent(notes::add);
         ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
-        ClaimMessages.uncheckedMajority(protocol.spec())
+        ClaimMessages.leftToVerifier(protocol.spec())
                 .filter(any -> options.claims().isEmpty())
                 .ifPresent(notes::add);
         return new ReportNotes(summary().notes(), summary().notesOnSelfChecks()).and(notes);

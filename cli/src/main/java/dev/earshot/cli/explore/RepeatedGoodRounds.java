@@ -63,7 +63,7 @@ record RepeatedGoodRounds(ExploredRuns runs, List<Finding> findings) implements 
 
         private ClaimStatus status() {
             if (diagnosis.answer() == TerminationDiagnosis.Answer.TOO_FEW
-                    || diagnosis.lasso().isPresent()) {
+                    || (diagnosis.lasso().isPresent() && diagnosis.answer() != TerminationDiagnosis.Answer.ENOUGH)) {
                 return ClaimStatus.REFUTED;
             }
             return diagnosis.answer() == TerminationDiagnosis.Answer.ENOUGH && isWhole

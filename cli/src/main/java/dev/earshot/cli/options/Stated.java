@@ -3,7 +3,6 @@ package dev.earshot.cli.options;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
@@ -34,9 +33,10 @@ public final class Stated {
      * @throws InputException if it has not
      */
     public static void requireClaims(List<String> wanted, String option, Protocol<?> protocol) {
-        if (protocol.spec().claimsMajority() && wanted.contains(MajorityClaim.NAME)) {
-            throw new InputException(
-                    option + ": only verify checks \"" + MajorityClaim.NAME + "\"; run verify with it");
+        for (ClaimStatusTable.Entry claim : ClaimStatusTable.of(protocol.spec()).entries()) {
+            if (claim.kind().needsVerifier() && wanted.contains(claim.name())) {
+                throw new InputException(option + ": only verify checks \"" + claim.name() + "\"; run verify with it");
+            }
         }
         List<String> known = new ArrayList<>();
         protocol.spec().claims().stream().map(Claim::name).forEach(known::add);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Many algorithms of the catalogue have invariants that only restate what one round does. A correct edit makes those
  * false, but the catalogue must keep them, since scripts and stored results name them. So a copy gets the same premises
- * and goals with a shorter argument, from the resource {@code claims/NAME.txt}.
+ * and goals with a shorter argument, and a claim of the crashes that it tolerates, from the resource {@code claims/NAME.txt}.
  */
 @NullMarked
 final class StarterClaims {

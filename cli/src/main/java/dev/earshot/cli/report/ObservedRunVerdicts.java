@@ -32,7 +32,7 @@ public final class ObservedRunVerdicts {
     public ObservedRunVerdicts(Protocol<?> protocol, Map<String, Long> held) {
         this.protocol = protocol;
         this.account = ClaimStatusTable.of(protocol.spec());
-        account.leaveMajorityToVerifier();
+        account.leaveToVerifier();
         for (ClaimStatusTable.Entry claim : account.entries(ClaimStatus.NOT_CHECKED)) {
             if (!claim.kind().isSafety()) {
                 account.record(
@@ -136,6 +136,7 @@ public final class ObservedRunVerdicts {
             case REACHABLE -> "reachable claims";
             case TERMINATION -> "termination, unless its good rounds occurred";
             case MAJORITY -> MajorityClaim.NAME;
+            case TOLERANCE -> "the crashes that good rounds tolerate";
             case INVARIANT, PROPERTY, STEP -> throw new AssertionError("every run checks a claim of the kind " + kind);
         };
     }

@@ -35,9 +35,9 @@ record SampleAnswer(
         StringBuilder text =
                 new StringBuilder("SAMPLED " + strength() + "   " + circumstances() + "\n" + claims.text());
         ClaimMessages.uncheckedEnforcement(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
-        ClaimMessages.uncheckedMajority(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
+        ClaimMessages.leftToVerifier(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
         ClaimStatusTable account = ClaimStatusTable.of(protocol.spec());
-        account.leaveMajorityToVerifier();
+        account.leaveToVerifier();
         claims.recordIn(account);
         return new Answer(
                         Exit.HOLDS,

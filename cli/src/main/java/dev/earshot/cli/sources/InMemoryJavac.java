@@ -4,7 +4,7 @@ import com.sun.source.util.JavacTask;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.engine.loading.ClassPathLoader;
-import dev.earshot.verifier.variation.PluginFreeFileManager;
+import dev.earshot.verifier.pipeline.pasting.PluginFreeFileManager;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -57,7 +57,7 @@ public final class ExplainCommand extends Question {
     @Option(
             names = "--weaken",
             description =
-                    "Instead, verify without each assumption in turn, and with weaker named predicates in its place.")
+                    "Instead, verify without each assumption in turn, and derive the weakest named predicate that each round needs.")
     boolean weaken;
 
     @Option(

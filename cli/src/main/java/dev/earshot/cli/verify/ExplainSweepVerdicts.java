@@ -85,7 +85,7 @@ final class ExplainSweepVerdicts {
     /** The answer of a sweep. */
     Answer swept(SweepAnswer sweep, Points points) throws InterruptedException {
         Answer answer = sweep.answer();
-        account.leaveMajorityToVerifier();
+        account.leaveToVerifier();
         List<Point> counting = sweep.counting();
         counting.forEach(point -> record(sweep.claims(), point));
         if (answer.exit() == Exit.HOLDS && !open().isEmpty()) {
@@ -104,7 +104,7 @@ final class ExplainSweepVerdicts {
             ClaimMessages.uncheckedEnforcement(protocol.spec())
                     .ifPresent(note -> lines.append("  note: " + note + "\n"));
         }
-        ClaimMessages.uncheckedMajority(protocol.spec())
+        ClaimMessages.leftToVerifier(protocol.spec())
                 .filter(any -> named.isEmpty())
                 .ifPresent(note -> lines.append("  note: " + note + "\n"));
         return answer.accounted(account, lines.toString());

@@ -31,7 +31,8 @@ final class KeptRuns {
         report.claims().forEach(claim -> keep(protocol, claim));
         report.details()
                 .terminations()
-                .forEach(it -> it.lasso().ifPresent(lasso -> keep(protocol, it.claim() + " for ever", lasso)));
+                .diagnoses()
+                .forEach(it -> it.lasso().ifPresent(lasso -> keep(protocol, it.nameOfLasso(), lasso)));
     }
 
     /** The same for one claim. */

@@ -96,6 +96,11 @@ public final class VerifyCommand implements Command, ReportingCommand {
     @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
     boolean noInfer;
 
+    @Option(
+            names = "--no-derive",
+            description = "Derive no good rounds where a termination claim is missing or too weak.")
+    boolean noDerive;
+
     @Mixin
     LemmaOptions lemmas;
 
@@ -317,7 +322,7 @@ public final class VerifyCommand implements Command, ReportingCommand {
                 given.orElseGet(() -> store(console)),
                 protocols.get(0),
                 places,
-                List.of(options(console, seed).toString(), claims, noInfer)));
+                List.of(options(console, seed).toString(), claims, noInfer, noDerive)));
     }
 
     /** All of them, loaded before the first is verified: what is wrong with the last is known at once. */
@@ -480,11 +485,10 @@ public final class VerifyCommand implements Command, ReportingCommand {
             Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
                     : new Verifier(options, told, reader, solver);
-            Verifier verifier = alone
-                    ? stated.assumingOthers()
-                    : stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
-                            .inferring(!noInfer)
-                            .diagnosing();
+            Verifier inferring = stated.withLemmas(lemmas.folder(console).path(), lemmas.saves)
+                    .inferring(!noInfer);
+            Verifier verifier =
+                    alone ? stated.assumingOthers() : noDerive ? inferring.diagnosing() : inferring.deriving();
             var unused = outdated.thenRun(verifier::cancel);
             Report report = told.during(
                     () -> {

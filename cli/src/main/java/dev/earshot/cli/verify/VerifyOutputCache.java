@@ -87,9 +87,14 @@ final class VerifyOutputCache {
         return entry.flatMap(TaskResultCache.Entry::find).map(Output::text);
     }
 
-    /** Keeps the output for a report with every claim proved, unless a compiler has changed the files meanwhile. */
+    /**
+     * Keeps the output for a report with every claim proved, unless a compiler has changed the files meanwhile.
+     * A report with a run is not kept, since its file must be written each time.
+     */
     void keep(Report report) {
-        if (report.exitCode() == 0 && report.stoppedByClock() == 0 && contents.equals(contents())) {
+        boolean hasRun = report.details().terminations().diagnoses().stream()
+                .anyMatch(it -> it.lasso().isPresent());
+        if (report.exitCode() == 0 && !hasRun && report.stoppedByClock() == 0 && contents.equals(contents())) {
             Report again = ClaimAccounting.asCached(report);
             String text = new TerminalReport(ReportStyle.SHORT, Replays.none()).of(again, Optional.empty()) + "\n"
                     + SummaryPrinter.closing(List.of(again), false, false);

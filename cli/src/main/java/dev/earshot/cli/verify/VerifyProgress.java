@@ -223,6 +223,11 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     }
 
     @Override
+    public void deriving() {
+        stage = "deriving good rounds, which --no-derive skips";
+    }
+
+    @Override
     public void admitted(List<ClaimReport> claims) {
         List<String> names = claims.stream()
                 .filter(claim -> claim.verdict() instanceof Verdict.Proved)

@@ -6,6 +6,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.variation.Sweep.Finding;
+import dev.earshot.verifier.variation.Weakening;
 import dev.earshot.verifier.variation.Weakening.Trial;
 import dev.earshot.verifier.variation.Weakening.Weakened;
 import dev.earshot.verifier.verdict.account.ClaimMessages;
@@ -16,35 +17,48 @@ import java.util.Map;
 import java.util.Set;
 
 /** What {@code explain --weaken} says. */
-record WeakeningAnswer(Protocol<?> protocol, Set<String> claims, List<Weakened> assumptions) {
+record WeakeningAnswer(Protocol<?> protocol, Set<String> claims, Weakening.Result found) {
     Answer answer() {
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));
         data.put("claims", List.copyOf(claims));
-        data.put("assumptions", assumptions.stream().map(WeakeningAnswer::data).toList());
+        data.put(
+                "assumptions",
+                found.assumptions().stream().map(WeakeningAnswer::data).toList());
+        data.put("rounds", found.rounds().stream().map(WeakeningAnswer::data).toList());
+        data.put("byRound", data(found.byRound()));
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("needed", count(Finding.REFUTED));
         summary.put("needless", count(Finding.PROVED));
         summary.put("unknown", count(Finding.UNKNOWN));
         summary.put(
                 "weakened",
-                assumptions.stream().filter(each -> !each.weakest().isEmpty()).count());
+                found.assumptions().stream()
+                        .filter(each -> !each.weakest().isEmpty())
+                        .count());
         return new Answer(count(Finding.UNKNOWN) > 0 ? Exit.UNDECIDED : Exit.HOLDS, text(), data, summary);
     }
 
     private long count(Finding finding) {
-        return assumptions.stream()
+        return found.assumptions().stream()
                 .filter(each -> each.without().finding() == finding)
                 .count();
     }
 
     private static Map<String, Object> data(Weakened weakened) {
-        Map<String, Object> weaker = new LinkedHashMap<>();
-        weakened.weaker().forEach((name, trial) -> weaker.put(name, data(trial)));
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("name", weakened.assumption());
         data.put("without", data(weakened.without()));
-        data.put("weaker", weaker);
         data.put("weakest", weakened.weakest());
+        return data;
+    }
+
+    private static Map<String, Object> data(Weakening.RoundNeed need) {
+        Map<String, Object> weaker = new LinkedHashMap<>();
+        need.weaker().forEach((change, trial) -> weaker.put(change, data(trial)));
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("name", need.round());
+        data.put("needs", need.predicates());
+        data.put("weaker", weaker);
         return data;
     }
 
@@ -58,17 +72,29 @@ record WeakeningAnswer(Protocol<?> protocol, Set<String> claims, List<Weakened> 
     private String text() {
         StringBuilder text = new StringBuilder(
                 "WEAKENED " + protocol.name() + "   for " + ClaimMessages.names(protocol.spec(), claims) + "\n\n");
-        if (assumptions.isEmpty()) {
+        if (found.assumptions().isEmpty()) {
             text.append("  it assumes nothing of heard-of sets\n\n");
         }
-        for (Weakened each : assumptions) {
-            text.append("  ").append(each.assumption()).append('\n');
-            text.append(lines("without it", each.without()));
-            each.weaker().forEach((name, trial) -> text.append(lines("with " + name, trial)));
-            each.weakest().forEach(name -> text.append("    weakest that is proved: " + name + "\n"));
-            text.append('\n');
+        for (Weakened each : found.assumptions()) {
+            text.append("  " + each.assumption() + "\n" + lines("without it", each.without()) + "\n");
         }
-        return text.toString();
+        return text + byRound();
+    }
+
+    private String byRound() {
+        if (found.rounds().isEmpty()) {
+            return "  round by round, nothing is derived\n"
+                    + lines("with the strongest assumption that was tried", found.byRound()) + "\n";
+        }
+        StringBuilder text =
+                new StringBuilder("  round by round: " + found.byRound().detail() + "\n");
+        for (Weakening.RoundNeed need : found.rounds()) {
+            text.append("    " + need.round() + " needs "
+                    + (need.predicates().isEmpty() ? "nothing" : String.join(" and ", need.predicates())) + "\n");
+            need.weaker()
+                    .forEach((change, trial) -> text.append(lines(change, trial).indent(2)));
+        }
+        return text + "\n";
     }
 
     static String lines(String change, Trial trial) {

@@ -66,7 +66,7 @@ export function searching(view) {
       outcome.found && action('Open it', showFound, { class: 'link' })]));
 }
 
-/** Why a termination is refuted. Only an answer that the searches did not find is in doubt. */
+/** Why a termination is refuted, or that the algorithm blocks. Only an answer that the searches did not find is in doubt. */
 function answer(job, { name, answer: { text, evidence, next, never, definite, run } }) {
   const [style, mark] = never ? ['bad', '✗ '] : definite ? ['', ''] : ['open', '? '];
   const show = () => open('verdict', { job, run, name: `verify ${name} for ever` });
@@ -74,6 +74,15 @@ function answer(job, { name, answer: { text, evidence, next, never, definite, ru
     run === undefined ? strong(mark, text) : action(mark + text, show, { class: `link ${style}`, title: 'Open its lasso' }),
     next && p(`Next: ${next}`),
     details(summary('Evidence'), pre(evidence.join('\n'))));
+}
+
+/** Good rounds that lead to the goal, and the Java that claims them. */
+function derived({ text, proved, rounds, remarks, java }) {
+  return div({ class: `answer derived ${proved ? '' : 'open'}` },
+    strong(proved ? '' : '? ', text),
+    ul(rounds.map((round, i) => li(`${i + 1} ${round}`))),
+    remarks.map((remark) => p({ class: 'muted' }, remark)),
+    details(summary('To paste into specify'), pre(java)));
 }
 
 function verdict(job, claim) {
@@ -86,6 +95,7 @@ function verdict(job, claim) {
       ? span({ class: style }, text)
       : action(text, show, { class: `link ${style}`, title: 'Open its run', 'aria-label': `${claim.name}: ${claim.strength}` })),
     claim.answer && answer(job, claim),
+    claim.derived && derived(claim.derived),
     claim.holdsIf && p({ class: 'muted' }, `if: ${claim.holdsIf}`),
     claim.progress.map((remark) => p({ class: 'muted' }, remark)),
     advice && details(summary('What to do'), pre(advice)));
@@ -106,6 +116,8 @@ export function verdicts() {
       summary({ class: 'good' }, `✓ ${held.length === all.length ? 'all' : `${held.length} of`} ${all.length} proved or reached`,
         held.some((claim) => claim.holdsIf) && ', some under premises'),
       list(held)),
+    isOurs && outcome.answer && answer(id, { name: 'undecided', answer: outcome.answer }),
+    isOurs && outcome.derived && derived(outcome.derived),
     isOurs && outcome.inferred?.length > 0 && details({ id: 'inferred' },
       summary('Inferred, to paste into specify'), pre(outcome.inferred.join('\n'))),
     (!isOurs || outcome.error) && action('Verify', verify));

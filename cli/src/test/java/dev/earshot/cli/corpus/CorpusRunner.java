@@ -88,7 +88,8 @@ final class CorpusRunner implements AutoCloseable {
                 "earshot", "verify", source.protocol(), "--no-cache", "--format", "json", "--out", folder.toString()));
         row.parameters().forEach(value -> command.addAll(List.of("-P", value)));
         if (build.isCurrent()) {
-            command.addAll(List.of("--attempts", attempts(row).toString()));
+            // derived good rounds change no answer
+            command.addAll(List.of("--no-derive", "--attempts", attempts(row).toString()));
         }
         if (!source.files().isEmpty()) {
             Path classes = folder.resolve("classes");

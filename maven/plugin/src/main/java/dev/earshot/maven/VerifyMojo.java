@@ -239,7 +239,7 @@ public final class VerifyMojo extends AbstractMojo {
 
     private void verify(List<String> names, List<Found> found, List<String> places)
             throws MojoExecutionException, MojoFailureException {
-        List<String> arguments = new ArrayList<>(List.of("verify"));
+        List<String> arguments = new ArrayList<>(List.of("verify", "--no-derive"));
         arguments.addAll(names);
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         arguments.addAll(List.of("--format", format, "--out", out.getPath()));

@@ -25,7 +25,8 @@ import java.util.Optional;
  *         <li>a proof of the claims that connect it with results: see {@link ResultPremises};
  *         <li>where results are told, a proof that it holds of those too: see {@link ResultVerdicts}.
  *       </ul>
- *       That on {@code decidesByMajority} comes from {@link MajorityVerdict}.
+ *       That on {@code decidesByMajority} comes from {@link MajorityVerdict}, and those on crashes from
+ *       {@link CrashVerdicts}.
  *   <li>Every row of {@link RequiredCheck} has a result, and none contradicts the proofs. A partial result suffices.
  *   <li>No engine has refused to run the protocol for a check. That ends the verification before the gate. A
  *       limit of the explorer or the sampler is no refusal, and only makes the result partial.

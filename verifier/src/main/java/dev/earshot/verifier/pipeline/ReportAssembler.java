@@ -27,7 +27,7 @@ import dev.earshot.verifier.prove.session.Memo;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.verdict.ReportNotes;
-import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.account.ClaimMessages;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.time.Duration;
@@ -104,7 +104,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                         ReportNotes.of(List.of(searched.note())),
                         Optional.empty(),
                         List.of(),
-                        List.of()));
+                        TerminationAnswers.NONE));
     }
 
     /**
@@ -112,6 +112,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
      * whether the lemma file was saved; both wait until the verdicts are final.
      *
      * @param provisional what came with the verdicts before the gate
+     * @param termination is asked last, so that a user who cancels its searches loses nothing else
      */
     Report of(
             ProofModel<P> model,
@@ -119,7 +120,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
             ProvisionalVerdicts provisional,
             CheckResults checks,
             FinalVerdicts verdicts,
-            List<TerminationDiagnosis> terminations) {
+            Supplier<TerminationAnswers> termination) {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
         ReportNotes remarks = provisional.remarks().notes(setup.reader());
@@ -138,6 +139,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 ? List.of()
                 : new LivenessTasks(proofs.context(), proofs.decisions(), model.closingRules())
                         .of(verdicts.claims(), className);
+        TerminationAnswers terminations = termination.get();
         return new Report(
                 protocol.name(),
                 className,

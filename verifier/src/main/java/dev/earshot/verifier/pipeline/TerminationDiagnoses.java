@@ -13,45 +13,95 @@ import dev.earshot.verifier.explore.termination.SmallGroups;
 import dev.earshot.verifier.explore.termination.TerminationFindings;
 import dev.earshot.verifier.explore.termination.TerminationWording;
 import dev.earshot.verifier.explore.termination.Trial;
+import dev.earshot.verifier.pipeline.derivation.ClaimProver;
+import dev.earshot.verifier.pipeline.derivation.DerivedTermination;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Says of each refuted termination whether more good rounds would help. It searches the small groups, and verifies the
- * number of repetitions that they need for all n. It begins when the verdicts are final, and changes none.
+ * number of repetitions that they need for all n. Where other conditions are needed, or no termination is claimed, it has good rounds derived. It begins when the verdicts are final, and changes none.
  *
  * @param <P> the processes
  */
 @NullMarked
 final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
+    /** The kinds of claims on which no proof of a termination rests. */
+    private static final Set<String> BESIDE = Set.of("termination", "tolerance", "reachable", "majority");
+
     private final ObligationContext<P> context;
+    private final Optional<ClaimProver> prover;
     private final BiFunction<Protocol<P>, String, Optional<Verdict>> verifier;
 
-    /** @param verifier gives the final verdict on one claim of an edited protocol */
-    TerminationDiagnoses(ObligationContext<P> context, BiFunction<Protocol<P>, String, Optional<Verdict>> verifier) {
+    /**
+     * @param verifier gives the final verdict on one claim of an edited protocol
+     * @param prover empty if nothing is derived
+     */
+    TerminationDiagnoses(
+            ObligationContext<P> context,
+            BiFunction<Protocol<P>, String, Optional<Verdict>> verifier,
+            Optional<ClaimProver> prover) {
         this.context = context;
+        this.prover = prover.filter(any -> !context.options.quick());
         this.verifier = verifier;
     }
 
-    /** One for each refuted termination among these; none if the verification is cancelled meanwhile. */
-    List<TerminationDiagnosis> of(List<ClaimReport> claims) {
+    /** Whether agreement is claimed, and no termination. */
+    static boolean lacksTermination(Protocol<?> protocol) {
+        return protocol.spec().terminations().isEmpty()
+                && !protocol.spec().agreements().isEmpty();
+    }
+
+    /**
+     * The answers on each refuted termination among these claims; none if the verification is cancelled meanwhile.
+     *
+     * @param areAll whether these are all claims, so that a missing termination gets an answer too
+     */
+    TerminationAnswers of(List<ClaimReport> claims, boolean areAll) {
         // every proof would rest on a claim that is false, or on the lemmas that it has left unexamined
-        boolean maySucceed = claims.stream()
-                .allMatch(claim -> claim.verdict().isGood() || claim.kind().equals("termination"));
-        List<TerminationDiagnosis> diagnoses = new ArrayList<>();
+        boolean maySucceed =
+                claims.stream().allMatch(claim -> claim.verdict().isGood() || BESIDE.contains(claim.kind()));
+        TerminationAnswers answers = TerminationAnswers.NONE;
+        if (areAll && maySucceed && prover.isPresent() && lacksTermination(context.protocol)) {
+            context.progress.deriving();
+            answers = DerivedTermination.ofDeciding(context, prover.get());
+        }
         for (GoodPhases<P> phases : context.protocol.spec().terminations()) {
             for (ClaimReport claim : claims) {
                 if (claim.name().equals(phases.name()) && claim.verdict() instanceof Verdict.Refuted refuted) {
-                    diagnoses.add(of(phases, refuted.trace(), maySucceed));
+                    TerminationDiagnosis diagnosis = of(phases, refuted.trace(), maySucceed);
+                    answers =
+                            answers.and(maySucceed ? withDerived(phases, diagnosis) : TerminationAnswers.of(diagnosis));
                 }
             }
         }
-        return context.scheduler.isCancelled() ? List.of() : diagnoses;
+        return context.scheduler.isCancelled() ? TerminationAnswers.NONE : answers;
+    }
+
+    /** The derivation has other starts than the diagnosis, and so may find a run that blocks where that has not. */
+    private TerminationAnswers withDerived(GoodPhases<P> phases, TerminationDiagnosis diagnosis) {
+        if (prover.isEmpty() || !diagnosis.callsForOtherConditions() || context.scheduler.isCancelled()) {
+            return TerminationAnswers.of(diagnosis);
+        }
+        context.progress.deriving();
+        TerminationAnswers found = DerivedTermination.of(context, phases, prover.get());
+        if (!found.derived().isEmpty()) {
+            return new TerminationAnswers(
+                    List.of(diagnosis.advising(TerminationWording.toUseDerived(
+                            diagnosis, found.derived().get(0)))),
+                    found.derived());
+        }
+        TerminationDiagnosis other = found.diagnoses().get(0);
+        boolean blocksAlways = other.answer() == TerminationDiagnosis.Answer.BLOCKS
+                && other.crashed().isEmpty();
+        return TerminationAnswers.of(
+                blocksAlways ? other : diagnosis.advising(TerminationWording.withoutDerived(diagnosis)));
     }
 
     private TerminationDiagnosis of(GoodPhases<P> phases, Trace refutation, boolean maySucceed) {

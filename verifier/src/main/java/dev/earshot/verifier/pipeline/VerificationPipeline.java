@@ -14,7 +14,9 @@ import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
+import dev.earshot.verifier.pipeline.derivation.ClaimProver;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -25,7 +27,7 @@ import dev.earshot.verifier.prove.smt.Certificate;
 import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.verdict.ReportNotes;
-import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +44,7 @@ import java.util.function.Function;
  * @param <P> the processes
  */
 final class VerificationPipeline<P extends RoundProcess<?, ?>> {
+
     private final Protocol<P> protocol;
     private final Set<String> asked;
     private final VerificationSetup setup;
@@ -112,7 +115,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                 provisional.with(provisional.claims(), ReportNotes.of(slips)),
                 admitted.checked(),
                 admitted.verdicts().with(provisional.remarks().advised()),
-                setup.diagnoses() ? diagnosedTerminations(admitted) : List.of());
+                () -> setup.help() == TerminationHelp.NONE ? TerminationAnswers.NONE : answersOnTermination(admitted));
     }
 
     /** The final verdicts, and what has led to them. */
@@ -131,8 +134,9 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         // 2. Add what the claims rest on, the proofs of a sequence's parts, and auxiliary invariants.
         ReadProtocol<P> subject = new ReadProtocol<>(protocol, reading, setup, results, scheduler);
         ResultPremises premises = resultPremises(subject, output);
-        Set<String> selected =
-                asked.isEmpty() || areOthersGiven() ? asked : premises.addedTo(asked, subject.simplified());
+        Set<String> selected = asked.isEmpty() || areOthersGiven()
+                ? asked
+                : premises.addedTo(CrashVerdicts.withTerminations(protocol, asked), subject.simplified());
         ProofModel<P> stated = ProofModel.of(subject, rules, selected, this::verifyPart);
 
         CrossCheckRunner checks = new CrossCheckRunner(stated.subject());
@@ -155,6 +159,8 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
             attempt.proofs().context().lemmas.traceUse(scheduler.attempts(), model.system());
             List<Report.ClaimReport> claims = new ArrayList<>(model.leftOut());
             claims.addAll(provisional.claims());
+            claims.addAll(
+                    isPart ? List.of() : new CrashVerdicts<>(attempt.proofs().context()).of(claims, asked));
             verdictOnMajority(attempt, output).ifPresent(claims::add);
 
             // 5. Complete the cross-checks, which have begun beside the proofs.
@@ -180,14 +186,44 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                         .derive(output.stream().findFirst(), certificates::put));
     }
 
-    private List<TerminationDiagnosis> diagnosedTerminations(Admitted<P> admitted) {
-        TerminationDiagnoses<P> diagnoses =
-                new TerminationDiagnoses<>(admitted.attempt().proofs().context(), this::verdictOfEdit);
+    private TerminationAnswers answersOnTermination(Admitted<P> admitted) {
+        TerminationDiagnoses<P> diagnoses = new TerminationDiagnoses<>(
+                admitted.attempt().proofs().context(),
+                this::verdictOfEdit,
+                Optional.<ClaimProver>of(this::proofOfDerived)
+                        .filter(any -> setup.help() == TerminationHelp.DERIVATION));
         return scheduler
                 .attempts()
                 .during(
                         Attempt.Stage.ADVICE,
-                        () -> diagnoses.of(admitted.verdicts().claims()));
+                        () -> diagnoses.of(admitted.verdicts().claims(), asked.isEmpty()));
+    }
+
+    /** Verifies derived good rounds up to the gate, within so many units. */
+    private ClaimProver.Result proofOfDerived(Protocol<?> edited, String claim, long units) {
+        try (VerificationScheduler limited = scheduler.limitedTo(units)) {
+            return new VerificationPipeline<>(edited, Set.of(claim), setup.ofDerived(), limited).withCrashes(claim);
+        } finally {
+            TranslationCache.withdraw(edited);
+        }
+    }
+
+    private ClaimProver.Result withCrashes(String claim) {
+        Optional<Admitted<P>> admitted = forProof();
+        Verdict verdict = admitted.flatMap(it -> verdictIn(it, claim))
+                // a false invariant is left out of the proof, but would be pasted with the claim
+                .filter(it -> !it.isGood()
+                        || admitted.orElseThrow().verdicts().claims().stream()
+                                .allMatch(each -> each.verdict().isGood()))
+                .orElse(new Verdict.Unknown(
+                        "the claim cannot be read, or an invariant is not proved", Optional.empty(), ""));
+        return new ClaimProver.Result(
+                verdict, admitted.filter(any -> verdict.isGood()).flatMap(it -> {
+                    SystemProofs<P> proofs = it.attempt().proofs();
+                    return new LivenessTasks(proofs.context(), proofs.decisions(), List.of())
+                            .of(it.verdicts().claims(), protocol.type().getName()).stream()
+                                    .findFirst();
+                }));
     }
 
     /** Verifies one claim of the protocol with an edited specification, up to the gate. */
@@ -200,12 +236,20 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private Optional<Verdict> verdictOf(String claim) {
+    /** The steps up to the gate, without the costly searches for runs; empty if the code is refused. */
+    private Optional<Admitted<P>> forProof() {
         List<ClosingRule> rules = new ArrayList<>();
         List<OutputReading> output = new ArrayList<>();
         Reading reading = read(rules, output);
-        return reading.system().stream()
-                .flatMap(any -> admitted(reading, rules, output, ProofStages::runForProof).verdicts().claims().stream())
+        return reading.system().map(any -> admitted(reading, rules, output, ProofStages::runForProof));
+    }
+
+    private Optional<Verdict> verdictOf(String claim) {
+        return forProof().flatMap(admitted -> verdictIn(admitted, claim));
+    }
+
+    private static Optional<Verdict> verdictIn(Admitted<?> admitted, String claim) {
+        return admitted.verdicts().claims().stream()
                 .filter(it -> it.name().equals(claim))
                 .map(Report.ClaimReport::verdict)
                 .findFirst();

@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.explore.independence.TranslationCache;
@@ -14,9 +15,11 @@ import dev.earshot.verifier.pipeline.crosscheck.ReadingValidation;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.runs.RunSearches;
+import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +34,23 @@ public final class Verifications {
     public static Report verify(
             Protocol<?> protocol, Set<String> claims, VerificationSetup setup, VerificationScheduler scheduler) {
         try {
-            Report report = new VerificationPipeline<>(protocol, claims, setup, scheduler).run();
+            Report report = new VerificationPipeline<>(protocol, claims, remembering(protocol, setup), scheduler).run();
             traceTotal(report, scheduler);
             return report;
         } finally {
             TranslationCache.withdraw(protocol);
         }
+    }
+
+    /** The proof of derived good rounds would prove the invariants again, so even without a cache they are kept for that. */
+    private static VerificationSetup remembering(Protocol<?> protocol, VerificationSetup setup) {
+        return setup.help() == TerminationHelp.DERIVATION
+                        && setup.store().isNone()
+                        && setup.second().isEmpty()
+                        && TerminationDiagnoses.lacksTermination(protocol)
+                        && !ProtocolStructure.whole(protocol).isSequence()
+                ? setup.with(ProofStore.inMemory())
+                : setup;
     }
 
     private static void traceTotal(Report report, VerificationScheduler scheduler) {

@@ -37,7 +37,7 @@ final class ClaimList {
 
     /** What an author cares for most is first. */
     private static final List<String> KINDS =
-            List.of("property", "step", "termination", "majority", "invariant", "lemma", "reachable");
+            List.of("property", "step", "termination", "tolerance", "majority", "invariant", "lemma", "reachable");
 
     /** A longer name of a claim does not widen its column. */
     private static final int NAME_WIDTH = 52;

@@ -6,7 +6,9 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.verdict.Premise;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import dev.earshot.verifier.verdict.VerdictScope;
+import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,17 +91,36 @@ public final class ClosingSentence {
         List<ClaimReport> told = stated.isEmpty() ? proved : stated;
         String safety = safety(
                 report,
-                told.stream().filter(claim -> !ClaimList.isTermination(claim)).toList());
+                told.stream()
+                        .filter(claim -> !ClaimList.isTermination(claim) && !isOfCrashes(claim))
+                        .toList());
         List<ClaimReport> terminations =
                 told.stream().filter(ClaimList::isTermination).toList();
         return Optional.of(PROVED + report.protocol() + " " + scope(told) + ": "
                 + Stream.of(
                                 Stream.of(safety),
                                 terminations.stream().map(ClosingSentence::termination),
-                                Stream.of(exceptions(report, told)))
+                                told.stream()
+                                        .filter(ClosingSentence::isOfCrashes)
+                                        .map(ClosingSentence::name),
+                                Stream.of(exceptions(report, told)),
+                                blocking(report).stream())
                         .flatMap(parts -> parts)
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("; ")));
+    }
+
+    private static boolean isOfCrashes(ClaimReport claim) {
+        return claim.kind().equals(ClaimStatusTable.Kind.TOLERANCE.id());
+    }
+
+    /** A reader of the last line must not take a safe algorithm that blocks for a correct one. */
+    private static Optional<String> blocking(Report report) {
+        return report.details()
+                .terminations()
+                .diagnosisOf(TerminationDiagnosis.UNCLAIMED)
+                .filter(it -> it.answer() == TerminationDiagnosis.Answer.BLOCKS)
+                .map(it -> "but " + it.headline());
     }
 
     private static String scope(List<ClaimReport> claims) {

@@ -7,6 +7,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class HtmlProtocol {
             claims();
         }
         causes.causes().forEach(this::findings);
+        termination(TerminationDiagnosis.UNCLAIMED, anchor + "-termination");
         LivenessRequirements.warningsOf(report).forEach(this::warning);
         if (!report.inferred().isEmpty()) {
             page.element("h3", "Inferred, to paste into specify");
@@ -166,12 +168,42 @@ final class HtmlProtocol {
             finding.replay().ifPresent(this::replay);
             page.close().line();
         }
-        TerminationText.diagnosis(report, claim).ifPresent(it -> termination(it, anchor(claim) + "-answer"));
+        termination(claim.name(), anchor(claim) + "-answer");
+    }
+
+    private void termination(String claim, String id) {
+        report.details().terminations().diagnosisOf(claim).ifPresent(it -> termination(it, id));
+        report.details().terminations().derivedFor(claim).ifPresent(it -> derived(it, id + "-derived"));
+    }
+
+    private void derived(DerivedRounds derived, String id) {
+        page.open("article", "class", "finding", "id", id).line();
+        page.element("h3", report.protocol() + " " + derived.headline()).open("ol");
+        derived.rounds().forEach(round -> page.element("li", round.name() + ": " + round.condition()));
+        page.close().line();
+        derived.remarks().forEach(remark -> page.element("p", remark).line());
+        page.element("p", DerivedText.howToPaste(derived) + ":");
+        page.element("pre", derived.java(), "tabindex", "0").line();
+        DerivedText.ofWeakenings(derived).ifPresent(summary -> {
+            details(summary);
+            for (int i = 0; i < derived.weakenings().size(); i++) {
+                DerivedRounds.WeakerRounds weaker = derived.weakenings().get(i);
+                String run = id + "-" + (i + 1);
+                page.element("p", weaker.change() + ": " + DerivedText.ofRun(weaker))
+                        .line();
+                weaker.run().ifPresent(trace -> Page.run(page, trace, rounds(), weaker.change(), run));
+            }
+            page.close().line();
+        });
+        page.close().line();
     }
 
     private void termination(TerminationDiagnosis diagnosis, String id) {
         page.open("article", "class", "finding", "id", id).line();
-        page.element("h3", diagnosis.claim() + ": " + diagnosis.headline()).open("ul");
+        page.element(
+                        "h3",
+                        (diagnosis.isClaimed() ? diagnosis.claim() : report.protocol()) + ": " + diagnosis.headline())
+                .open("ul");
         diagnosis.evidence().forEach(line -> page.element("li", line));
         page.close().line();
         diagnosis

@@ -21,7 +21,9 @@ import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +84,7 @@ final class JsonReport {
         if (!report.inferred().isEmpty()) {
             node.set("inferred", JsonTrees.array(report.inferred(), JsonTrees::string));
         }
+        addTermination(node, report, TerminationDiagnosis.UNCLAIMED, reports);
         node.set("notes", JsonTrees.array(report.notes(), JsonTrees::string));
         List<LivenessRequirements> liveness = report.details().liveness();
         if (!liveness.isEmpty()) {
@@ -178,9 +181,35 @@ final class JsonReport {
         claim.diagnosis().ifPresent(diagnosis -> verdict.set("diagnosis", diagnosis(diagnosis)));
         node.set("verdict", verdict);
         reports.replays().command(claim.verdict()).ifPresent(command -> node.put("replay", command));
-        TerminationText.diagnosis(report, claim).ifPresent(it -> node.set("termination", termination(it, reports)));
+        addTermination(node, report, claim.name(), reports);
         node.set("obligations", JsonTrees.array(claim.obligations(), it -> obligation(it, reports.sources())));
         return node;
+    }
+
+    private static void addTermination(ObjectNode node, Report report, String claim, Reports reports) {
+        TerminationAnswers answers = report.details().terminations();
+        answers.diagnosisOf(claim).ifPresent(it -> node.set("termination", termination(it, reports)));
+        answers.derivedFor(claim).ifPresent(it -> node.set("derived", derived(it)));
+    }
+
+    private static ObjectNode derived(DerivedRounds derived) {
+        ObjectNode node = JsonTrees.object().put("text", derived.headline()).put("proved", derived.isProved());
+        node.set(
+                "rounds",
+                JsonTrees.array(
+                        derived.rounds(),
+                        round -> JsonTrees.object().put("name", round.name()).put("condition", round.condition())));
+        derived.crashes().ifPresent(crashes -> node.put("crashes", crashes));
+        node.set("remarks", JsonTrees.array(derived.remarks(), JsonTrees::string));
+        node.put("java", derived.java());
+        return node.set("weakenings", JsonTrees.array(derived.weakenings(), weaker -> {
+            ObjectNode fields = JsonTrees.object().put("change", weaker.change());
+            weaker.run()
+                    .map(Trace::schedule)
+                    .ifPresent(run ->
+                            fields.put("n", run.n()).put("rounds", run.rounds().size()));
+            return fields;
+        }));
     }
 
     private static ObjectNode termination(TerminationDiagnosis diagnosis, Reports reports) {

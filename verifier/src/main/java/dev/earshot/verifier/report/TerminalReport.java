@@ -57,6 +57,7 @@ public record TerminalReport(ReportStyle style, Replays replays) {
                         unverified,
                         causes.explanationsBesides(shown, replays),
                         lines(ClaimList.lines(report, causes)),
+                        TerminationText.ofUnclaimed(report, replays, style),
                         lines(notes),
                         report.secondOpinion().map(TextReport::secondOpinion).orElse(""))
                 .stream()

@@ -55,7 +55,7 @@ final class TextReport {
         if (leavesFindingsOut(report, causes)) {
             notes.add(MORE_FINDINGS);
         }
-        return closing(text, report, notes);
+        return closing(text, report, TerminationText.ofUnclaimed(report, replays, style), notes);
     }
 
     /** Whether a summary explains less than the list of obligations does. */
@@ -205,10 +205,14 @@ final class TextReport {
                 .filter(group -> group.get(0).isUnexamined())
                 .forEach(group ->
                         text.append('\n').append(Explanation.line(group)).append('\n'));
-        return closing(text, report, report.notes());
+        return closing(
+                text, report, TerminationText.ofUnclaimed(report, replays, ReportStyle.FOR_PROGRAMS), report.notes());
     }
 
-    private static String closing(StringBuilder text, Report report, List<String> notes) {
+    private static String closing(StringBuilder text, Report report, String termination, List<String> notes) {
+        if (!termination.isEmpty()) {
+            text.append('\n').append(termination);
+        }
         List<LivenessRequirements> liveness = report.details().liveness();
         if (!liveness.isEmpty()) {
             text.append('\n');

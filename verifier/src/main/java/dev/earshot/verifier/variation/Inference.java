@@ -11,6 +11,7 @@ import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
 import dev.earshot.verifier.infer.clauses.StateAccessPaths;
 import dev.earshot.verifier.infer.search.InvariantSearch;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.pasting.Pasted;
 import dev.earshot.verifier.prove.session.Session;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.Instances;

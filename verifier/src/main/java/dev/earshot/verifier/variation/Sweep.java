@@ -97,7 +97,16 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
 
     /** The whole family, as far as its constraints allow it. */
     Point forAllParameters() {
-        return judged(Map.of(), true, verifier.verify(family, claims));
+        return judged(verifier.verify(family, claims));
+    }
+
+    /** What a report on the whole family says. The claims may be proved without invariants that are false. */
+    Point judged(Report report) {
+        boolean isProved = report.refusals().isEmpty()
+                && asked(report).stream().allMatch(claim -> claim.verdict().isGood())
+                && report.claims().stream()
+                        .allMatch(claim -> claim.verdict().isGood() || claim.verdict() instanceof Verdict.Refuted);
+        return isProved ? proved(Map.of(), true, report) : judged(Map.of(), true, report);
     }
 
     private Point judged(Map<String, Integer> values, boolean isAllowed, Report report) {

@@ -1,28 +1,25 @@
 package dev.earshot.verifier.variation;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.SequenceSpecBuilder;
-import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
-import dev.earshot.specs.heardof.PerRound;
-import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * What becomes of some claims if less is assumed. Each trial is a whole verification in which one assumption is changed
- * and nothing is enforced.
+ * What becomes of some claims if less is assumed: without each assumption, and with the weakest predicate for each round.
+ * Each trial is a whole verification in which nothing is enforced.
  *
  * @param <P> the processes
  */
@@ -48,14 +45,30 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
      * What is known of one assumption.
      *
      * @param without the trial in which it is dropped
-     * @param weaker by name, the trials with a weaker predicate in its place; none if it can be dropped
-     * @param weakest those of them that are proved while none below them is
+     * @param weakest the weaker predicates that take its place in some rounds
      */
-    public record Weakened(String assumption, Trial without, Map<String, Trial> weaker, List<String> weakest) {}
+    public record Weakened(String assumption, Trial without, List<String> weakest) {}
+
+    /**
+     * What one round needs, given what the others have.
+     *
+     * @param predicates their names; empty if it needs nothing
+     * @param weaker by what it has changed, the trial with the next weaker predicate in the place of each
+     */
+    public record RoundNeed(String round, List<String> predicates, Map<String, Trial> weaker) {}
+
+    /**
+     * All that was found.
+     *
+     * @param rounds empty unless {@code byRound} is proved
+     * @param byRound the trial with what the rounds need; or why no assumptions were found to start from
+     */
+    public record Result(List<Weakened> assumptions, List<RoundNeed> rounds, Trial byRound) {}
 
     private final Protocol<P> protocol;
     private final Set<String> claims;
     private final Verifier verifier;
+    private final Map<RoundAssumptions<P>, Trial> trials = new HashMap<>();
 
     /**
      * @param claims the names of those that count; other invariants only serve the proofs
@@ -70,12 +83,9 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
         this.verifier = verifier;
     }
 
-    /** Each assumption in turn, while the others stay. */
-    public List<Weakened> all() {
+    /** Drops each assumption in turn, while the others stay. Then it weakens them round by round. */
+    public Result all() {
         List<Assumption<P>> assumptions = protocol.spec().assumptions();
-        if (assumptions.isEmpty()) {
-            return List.of();
-        }
         // to drop an assumption would drop its refusal too
         Report stated = verifier.verify(protocol, claims);
         Optional<Trial> refused = stated.refusals().stream()
@@ -83,10 +93,75 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
                 .map(it -> "as stated it is refused: " + it.text())
                 .or(() -> vacuous(stated).flatMap(any -> contradiction()))
                 .map(why -> new Trial(Sweep.Finding.UNKNOWN, why, Optional.empty()));
-        return assumptions.stream()
-                .map(it -> refused.map(trial -> new Weakened(it.name(), trial, Map.of(), List.of()))
-                        .orElseGet(() -> weakened(it)))
+        if (refused.isPresent()) {
+            return new Result(
+                    assumptions.stream()
+                            .map(it -> new Weakened(it.name(), refused.get(), List.of()))
+                            .toList(),
+                    List.of(),
+                    refused.get());
+        }
+        RoundAssumptions<P> asStated = RoundAssumptions.of(protocol);
+        Sweep.Point judged = new Sweep<>(protocol, claims, verifier).judged(stated);
+        trials.put(asStated, new Trial(judged.finding(), judged.detail(), judged.run()));
+        RoundAssumptions<P> start = trial(asStated).run().isPresent() ? strengthened(asStated) : asStated;
+        Map<Integer, Map<String, Trial>> failed = new HashMap<>();
+        RoundAssumptions<P> weakest = trial(start).isProved() ? weakened(start, failed) : start;
+        List<Weakened> each = new ArrayList<>();
+        for (int i = 0; i < assumptions.size(); i++) {
+            each.add(new Weakened(assumptions.get(i).name(), trial(asStated.without(i)), weakest.inPlaceOf(i)));
+        }
+        List<RoundNeed> rounds = IntStream.range(
+                        0, trial(weakest).isProved() ? protocol.roundOrder().size() : 0)
+                .mapToObj(place -> new RoundNeed(
+                        protocol.roundName(place), weakest.names(place), failed.getOrDefault(place, Map.of())))
                 .toList();
+        return new Result(each, rounds, trial(weakest));
+    }
+
+    /** Adds the first usual predicate, in all rounds, with which the claims are proved; or else the last one. */
+    private RoundAssumptions<P> strengthened(RoundAssumptions<P> stated) {
+        List<RoundAssumptions<P>> candidates =
+                stated.usual().stream().map(stated::with).toList();
+        return candidates.stream()
+                .filter(it -> trial(it).isProved())
+                .findFirst()
+                .orElse(candidates.get(candidates.size() - 1));
+    }
+
+    /**
+     * Gives each predicate of each round the weakest form with which the claims are proved, the last round first.
+     *
+     * @param failed gets the last trial that has failed for each predicate, by its round
+     */
+    private RoundAssumptions<P> weakened(RoundAssumptions<P> start, Map<Integer, Map<String, Trial>> failed) {
+        RoundAssumptions<P> weakest = start;
+        for (int row = 0; row < start.size(); row++) {
+            // most assumptions that can be dropped at all can be dropped in all rounds at once
+            weakest = start.isWeakened(row) && trial(weakest.without(row)).isProved() ? weakest.without(row) : weakest;
+            for (int place = protocol.roundOrder().size() - 1; place >= 0; place--) {
+                Map<String, Trial> last = Map.of();
+                for (RoundAssumptions.Change<P> change : weakest.weaker(row, place)) {
+                    if (trial(change.result()).isProved()) {
+                        weakest = change.result();
+                        break;
+                    }
+                    last = Map.of(change.text(), trial(change.result()));
+                }
+                failed.computeIfAbsent(place, any -> new LinkedHashMap<>()).putAll(last);
+            }
+        }
+        return weakest;
+    }
+
+    private Trial trial(RoundAssumptions<P> assumptions) {
+        return trials.computeIfAbsent(assumptions, any -> {
+            try {
+                return Trial.of(assumptions.assumed(), claims, verifier);
+            } catch (ProtocolException nameInUse) {
+                return new Trial(Sweep.Finding.UNKNOWN, nameInUse.getMessage(), Optional.empty());
+            }
+        });
     }
 
     /** Asked without the claims, since invariants that contradict each other leave no heard-of sets either. */
@@ -107,78 +182,5 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
                 .filter(obligation -> obligation.verdict() instanceof Verdict.Vacuous)
                 .map(Report.ObligationReport::name)
                 .findFirst();
-    }
-
-    private Weakened weakened(Assumption<P> assumption) {
-        Trial without = trial(assumption, Optional.empty());
-        Map<String, Trial> weaker = new LinkedHashMap<>();
-        List<String> weakest = without.isProved()
-                ? List.of()
-                : assumption
-                        .named()
-                        .map(named -> below(assumption, named, weaker))
-                        .orElse(List.of());
-        return new Weakened(assumption.name(), without, weaker, weakest);
-    }
-
-    /**
-     * The weakest predicates below this one that are proved. Below one that a run breaks none is tried: it allows that
-     * run too.
-     */
-    private List<String> below(Assumption<P> assumption, RoundPredicate<P> predicate, Map<String, Trial> tried) {
-        List<String> weakest = new ArrayList<>();
-        for (RoundPredicate<P> each : PerRound.weaker(predicate)) {
-            Trial trial = tried.computeIfAbsent(each.name(), name -> trial(assumption, Optional.of(each)));
-            List<String> lower = trial.run().isPresent() ? List.of() : below(assumption, each, tried);
-            weakest.addAll(lower.isEmpty() && trial.isProved() ? List.of(each.name()) : lower);
-        }
-        return weakest.stream().distinct().toList();
-    }
-
-    private Trial trial(Assumption<P> assumption, Optional<RoundPredicate<P>> instead) {
-        Protocol<P> changed;
-        try {
-            changed = changed(assumption, instead);
-        } catch (ProtocolException nameInUse) {
-            return new Trial(Sweep.Finding.UNKNOWN, nameInUse.getMessage(), Optional.empty());
-        }
-        return Trial.of(changed, claims, verifier);
-    }
-
-    /** The question is what the class could assume, so its engines would go by the changed assumptions too. */
-    private Protocol<P> changed(Assumption<P> assumption, Optional<RoundPredicate<P>> instead) {
-        List<String> dropped = new ArrayList<>(List.of(assumption.name()));
-        protocol.spec().enforced().ifPresent(enforced -> dropped.add(enforced.name()));
-        Protocol<P> changed = protocol.withOwnClaims(spec -> {
-            spec.include(protocol.spec(), name -> !dropped.contains(name));
-            instead.ifPresent(predicate -> assume(spec, predicate, assumption));
-        });
-        if (changed.isAltered() == protocol.isAltered()) {
-            return changed;
-        }
-        // where nothing is assumed of altered messages there are none, which would be more than was assumed
-        return changed.withOwnClaims(spec -> {
-            spec.include(changed.spec(), name -> true);
-            spec.assume(ValueFaults.atMostAltered(p -> p.n()));
-        });
-    }
-
-    /** Assumes it where the other applies. Classes of rounds cannot say where, since the parts of a sequence may share them. */
-    private void assume(Spec<P> spec, RoundPredicate<P> predicate, Assumption<P> other) {
-        if (!other.rounds().contains(false)) {
-            spec.assume(predicate);
-            return;
-        }
-        String name = predicate.name() + " in place of " + other.name();
-        new SequenceSpecBuilder<>(spec)
-                .assume(
-                        new Assumption<>(
-                                name,
-                                predicate.claim(),
-                                Optional.of(predicate),
-                                other.where(),
-                                other.rounds(),
-                                other.opening()),
-                        true);
     }
 }

@@ -11,13 +11,13 @@ import java.util.OptionalInt;
 /**
  * Whether an algorithm reaches the goal of a termination claim at all, and after how many good rounds. It is no verdict.
  *
- * @param claim the name of the termination
+ * @param claim the name of the termination, or {@link #UNCLAIMED}
  * @param headline the answer, as a clause
  * @param evidence what it rests on, a clause for each line
  * @param next what the author can do; empty if the claim needs no change
  * @param times how often the good rounds must come, if some number suffices
  * @param isProved whether that number is proved to suffice for all n
- * @param lasso an executed run whose loop never reaches the goal
+ * @param lasso an executed run whose loop never reaches the goal; beside a number of times, it has a crash
  * @param crashed those whom nobody hears in the loop of a run that blocks
  * @hidden
  */
@@ -32,6 +32,9 @@ public record TerminationDiagnosis(
         boolean isProved,
         Optional<Trace> lasso,
         PidSet crashed) {
+    /** Stands for the name where no termination is claimed, and the goal is that all decide. */
+    public static final String UNCLAIMED = "";
+
     /**
      * The kinds of answers.
      *
@@ -61,6 +64,34 @@ public record TerminationDiagnosis(
     /** Copies the list. */
     public TerminationDiagnosis {
         evidence = List.copyOf(evidence);
+    }
+
+    /** Whether it is about a stated termination. */
+    public boolean isClaimed() {
+        return !claim.equals(UNCLAIMED);
+    }
+
+    /** What the file of its lasso is called after. */
+    public String nameOfLasso() {
+        return (isClaimed() ? claim : "undecided") + " for ever";
+    }
+
+    /** The same answer on another claim. */
+    public TerminationDiagnosis about(String other) {
+        return new TerminationDiagnosis(other, answer, headline, evidence, next, times, isProved, lasso, crashed);
+    }
+
+    /** The same answer with another next step. */
+    public TerminationDiagnosis advising(String step) {
+        return new TerminationDiagnosis(
+                claim, answer, headline, evidence, Optional.of(step), times, isProved, lasso, crashed);
+    }
+
+    /** Whether other conditions could lead to the goal, where more good rounds are not known to. */
+    public boolean callsForOtherConditions() {
+        return answer == Answer.TOO_WEAK
+                || answer == Answer.UNDECIDED
+                || (answer == Answer.BLOCKS && !crashed.isEmpty());
     }
 
     /** An answer without a number and without a run. */

@@ -257,7 +257,8 @@ class GoodRoundAnswersTest {
     void one_that_they_tolerate_does_and_is_named() {
         TerminationDiagnosis answer = answer("waits for all");
 
-        assertThat(answer.headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+        assertThat(answer.headline())
+                .isEqualTo("the good rounds allow 1 of 2 processes to crash, and then the algorithm blocks");
         assertThat(answer.evidence())
                 .contains(
                         "the good rounds can be met although no live process hears p1; without a crash, a stable network"
@@ -276,8 +277,14 @@ class GoodRoundAnswersTest {
 
     @Test
     void nor_has_one_that_is_gone_after_the_stated_number() {
-        assertThat(answer("toggles").evidence())
-                .containsExactly(
+        TerminationDiagnosis answer = answer("toggles");
+
+        assertThat(answer.times()).isEmpty();
+        assertThat(answer.headline())
+                .isEqualTo(
+                        "a stable network suffices for n=2 with 2 input values; it is not known whether more good rounds would");
+        assertThat(answer.evidence())
+                .endsWith(
                         "for n=2 with 2 input values, the goal can hold, and be false again after further good rounds");
     }
 
@@ -330,7 +337,8 @@ class GoodRoundAnswersTest {
 
     @Test
     void a_process_can_crash_although_it_is_assumed_to_hear_itself() {
-        assertThat(answer("hears itself").headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+        assertThat(answer("hears itself").headline())
+                .isEqualTo("the good rounds allow 1 of 2 processes to crash, and then the algorithm blocks");
     }
 
     @Test
@@ -363,7 +371,8 @@ class GoodRoundAnswersTest {
 
     @Test
     void a_crash_is_tolerated_if_the_good_rounds_can_be_met_with_any_choice_of_coordinators() {
-        assertThat(answer("two phases").headline()).isEqualTo("the algorithm blocks after p1 has crashed");
+        assertThat(answer("two phases").headline())
+                .isEqualTo("the good rounds allow 1 of 2 processes to crash, and then the algorithm blocks");
     }
 
     @Test

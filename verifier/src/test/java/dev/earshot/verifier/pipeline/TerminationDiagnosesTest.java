@@ -127,7 +127,7 @@ class TerminationDiagnosesTest {
     }
 
     private static TerminationDiagnosis answer(Protocol<?> protocol) {
-        return verified(protocol).details().terminations().get(0);
+        return verified(protocol).details().terminations().diagnoses().get(0);
     }
 
     private static <P extends Cautious> Protocol<P> claiming(Supplier<P> maker, int times) {
@@ -175,7 +175,7 @@ class TerminationDiagnosesTest {
         Report report = verified(claiming(Cautious::new, 2));
 
         assertThat(report.exitCode()).isZero();
-        assertThat(report.details().terminations()).isEmpty();
+        assertThat(report.details().terminations().diagnoses()).isEmpty();
     }
 
     @Test
@@ -183,6 +183,7 @@ class TerminationDiagnosesTest {
         TerminationDiagnosis answer = verified(claiming(SlowerIfLarge::new, 1))
                 .details()
                 .terminations()
+                .diagnoses()
                 .get(0);
 
         assertThat(answer.isProved()).isFalse();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class WeakeningTest {
     /** Notes a value if all that it hears of have it; what is noted in one round agrees if there is no split. */
-    static final class Noting extends DecidingProcess<Boolean, Boolean> {
+    static class Noting extends DecidingProcess<Boolean, Boolean> {
         boolean x;
         boolean yes;
         boolean no;
@@ -53,6 +53,10 @@ class WeakeningTest {
     }
 
     private static List<Weakened> weakened(Specification<Noting> assumptions) {
+        return result(assumptions).assumptions();
+    }
+
+    private static Weakening.Result result(Specification<Noting> assumptions) {
         Protocol<Noting> protocol = Protocol.of(Noting::new, spec -> {
             assumptions.specify(spec);
             spec.invariant("agree", g -> g.none(p -> p.yes) || g.none(p -> p.no));
@@ -64,25 +68,58 @@ class WeakeningTest {
     @Tag("medium")
     @Test
     void a_majority_is_more_than_is_needed_where_no_split_is_enough() {
-        Weakened found = weakened(spec -> {
-                    spec.assume(PerRound.moreThan(2, 3));
-                    spec.enforce("all are heard", (p, heard) -> heard == p.n());
-                })
-                .get(0);
+        Weakening.Result found = result(spec -> {
+            spec.assume(PerRound.moreThan(2, 3));
+            spec.enforce("all are heard", (p, heard) -> heard == p.n());
+        });
 
-        assertThat(found.without().detail()).isEqualTo("\"agree\" is false, n=1 rounds=1");
-        assertThat(found.weaker().keySet()).containsExactly("majority", "no-split", "non-empty");
-        assertThat(found.weaker().get("non-empty").detail()).isEqualTo("\"agree\" is false, n=2 rounds=1");
-        assertThat(found.weakest()).containsExactly("no-split");
+        assertThat(found.assumptions().get(0).without().detail()).isEqualTo("\"agree\" is false, n=1 rounds=1");
+        assertThat(found.assumptions().get(0).weakest()).containsExactly("no-split");
+        assertThat(found.rounds())
+                .extracting(Weakening.RoundNeed::predicates)
+                .containsExactly(List.of("no-split"), List.of("no-split"));
+        assertThat(found.rounds().get(0).weaker().get("with non-empty").detail())
+                .isEqualTo("\"agree\" is false, n=2 rounds=1");
     }
 
-    @Test
-    void a_weaker_predicate_is_assumed_in_the_same_rounds_only() {
-        Weakened found = weakened(spec -> spec.assume(PerRound.majority()).in(Noting.First.class))
-                .get(0);
+    /** The same, whose second round only forgets. */
+    static final class Forgetting extends Noting {
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new First(), new Forget());
+        }
 
-        assertThat(found.weaker().get("no-split").detail()).isEqualTo("\"agree\" is false, n=1 rounds=2");
-        assertThat(found.weakest()).isEmpty();
+        final class Forget extends First {
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                yes = false;
+            }
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void without_an_assumption_each_round_gets_the_one_that_it_needs() {
+        Protocol<Forgetting> protocol = Protocol.of(
+                Forgetting::new, spec -> spec.invariant("agree", g -> g.none(p -> p.yes) || g.none(p -> p.no)));
+
+        Weakening.Result found = new Weakening<>(protocol, Set.of("agree"), ToyBudget.verifier(10)).all();
+
+        assertThat(found.byRound().finding()).isEqualTo(Finding.PROVED);
+        assertThat(found.rounds())
+                .extracting(Weakening.RoundNeed::predicates)
+                .containsExactly(List.of("no-split"), List.of());
+    }
+
+    @Tag("medium")
+    @Test
+    void a_round_that_the_assumption_leaves_out_gets_one_too() {
+        Weakening.Result found = result(spec -> spec.assume(PerRound.majority()).in(Noting.First.class));
+
+        assertThat(found.assumptions().get(0).without().finding()).isEqualTo(Finding.REFUTED);
+        assertThat(found.rounds())
+                .extracting(Weakening.RoundNeed::predicates)
+                .containsExactly(List.of("no-split"), List.of("no-split"));
     }
 
     @Tag("medium")

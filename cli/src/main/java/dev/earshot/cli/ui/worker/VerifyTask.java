@@ -19,6 +19,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,12 @@ final class VerifyTask {
         }
 
         @Override
+        public void deriving() {
+            hasBegun = false;
+            activity.accept("deriving good rounds");
+        }
+
+        @Override
         public void at(int done, int total, String task) {
             if (hasBegun) {
                 activity.accept(done + " of " + total + ": finished " + task);
@@ -72,7 +79,7 @@ final class VerifyTask {
                         store)
                 .withLemmas(console.resolve(Path.of(LemmaDirectory.USUAL)), false)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
-                .diagnosing()
+                .deriving()
                 .verify(protocol);
         List<ScheduleDraft> runs = new ArrayList<>();
         List<JsonBuilder> claims = new ArrayList<>();
@@ -112,17 +119,16 @@ final class VerifyTask {
                 row.and("run", runs.size());
                 runs.add(LoadedDraft.draft(protocol, run.schedule()));
             }
-            report.details().terminations().stream()
-                    .filter(answer -> answer.claim().equals(claim.name()))
-                    .forEach(answer -> row.and("answer", answer(protocol, answer, runs)));
+            addTermination(row, protocol, report, claim.name(), runs);
             claims.add(row);
         }
         List<String> refusals = claimsNothing
                 ? List.of(report.details().nothingClaimed())
                 : report.refusals().stream().map(Report.Refusal::text).toList();
+        JsonBuilder outcome = JsonBuilder.of("claims", claims);
+        addTermination(outcome, protocol, report, TerminationDiagnosis.UNCLAIMED, runs);
         return new Done(
-                JsonBuilder.of("claims", claims)
-                        .and("refusals", refusals)
+                outcome.and("refusals", refusals)
                         .and(
                                 "warnings",
                                 LivenessRequirements.warningsOf(report).stream()
@@ -133,7 +139,25 @@ final class VerifyTask {
                 runs);
     }
 
-    /** Why a termination is refuted, which is no further claim. Its lasso is added to the runs. */
+    private static void addTermination(
+            JsonBuilder row, Protocol<?> protocol, Report report, String claim, List<ScheduleDraft> runs) {
+        TerminationAnswers answers = report.details().terminations();
+        answers.diagnosisOf(claim).ifPresent(answer -> row.and("answer", answer(protocol, answer, runs)));
+        answers.derivedFor(claim)
+                .ifPresent(derived -> row.and(
+                        "derived",
+                        JsonBuilder.of("text", protocol.name() + " " + derived.headline())
+                                .and("proved", derived.isProved())
+                                .and(
+                                        "rounds",
+                                        derived.rounds().stream()
+                                                .map(it -> it.name() + ": " + it.condition())
+                                                .toList())
+                                .and("remarks", derived.remarks())
+                                .and("java", derived.java())));
+    }
+
+    /** Why a termination is refuted, or that the algorithm blocks. Its lasso is added to the runs. */
     private static JsonBuilder answer(Protocol<?> protocol, TerminationDiagnosis answer, List<ScheduleDraft> runs) {
         JsonBuilder row = JsonBuilder.of("text", answer.headline())
                 .and("evidence", answer.evidence())

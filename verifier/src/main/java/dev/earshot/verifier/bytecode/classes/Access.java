@@ -24,6 +24,13 @@ public final class Access {
         return writer.toByteArray();
     }
 
+    /** The class file with nothing opened. */
+    public static byte[] unchanged(Class<?> type) {
+        ClassWriter writer = new ClassWriter(0);
+        ClassFiles.withFrames(type).accept(writer);
+        return writer.toByteArray();
+    }
+
     private static int opened(int access) {
         return (access & ~(Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED)) | Opcodes.ACC_PUBLIC;
     }

@@ -98,7 +98,9 @@ final class StateComparison<P extends RoundProcess<?, ?>> {
             }
             // good rounds begin with a phase, so each condition applies at one place in it
             int perPhase = plan.rounds().perPhase();
-            for (int link = state[StateLayout.ROUND] % perPhase; link < hearings.size(); link += perPhase) {
+            int first = plan.rounds().order().place(state[StateLayout.ROUND])
+                    - plan.rounds().order().opening();
+            for (int link = first; link >= 0 && link < hearings.size(); link += perPhase) {
                 if (!hearings.get(link).of(state).equals(hearings.get(link).of(moved))) {
                     return false;
                 }

@@ -133,7 +133,10 @@ final class PhaseLinearityAnalysis {
             for (Layout.Update update : round.updates()) {
                 if (update.function().equals(field)) {
                     Term step = Terms.sub(update.value(), Terms.apply(field, List.copyOf(update.arguments())));
-                    if (step.equals(Terms.apply(Function.N))) {
+                    if (round.index() < system.places().opening() && !step.equals(Terms.integer(0))) {
+                        // an opening round comes only once
+                        return;
+                    } else if (step.equals(Terms.apply(Function.N))) {
                         sum += n;
                     } else if (step instanceof Literal constant
                             && constant.value() >= 0
@@ -193,6 +196,11 @@ final class PhaseLinearityAnalysis {
                 .map(Layout.Update::function)
                 .filter(this::mayGrow)
                 .collect(Collectors.toSet());
+    }
+
+    /** The fields that count the phases. */
+    Set<Function> counters() {
+        return counters;
     }
 
     /** Whether a field counts the phases. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.independence;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.AssignmentLocator;
 import dev.earshot.verifier.explore.independence.PhaseUse.Stamps;
 import dev.earshot.verifier.logic.formula.Function;
@@ -175,7 +176,12 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
             Stamps stamps,
             Magnitudes magnitudes,
             Runnable checkpoint) {
-        if (protocol.roundOrder().opening() > 0) {
+        boolean opens = protocol.roundOrder().opening() > 0;
+        // an opening belongs to phase 0, which stands for itself only; the parts of a sequence count phases of their
+        // own
+        if (opens
+                && (stamps != Stamps.PHASES_BESIDE_COUNTERS
+                        || ProtocolStructure.whole(protocol).isSequence())) {
             return blocked("the algorithm has opening rounds");
         }
         if (protocol.isAltered()) {
@@ -214,7 +220,8 @@ public record Phases(Kind kind, TimestampAbstraction clocks, Numbering coordinat
             return blocked(traversal.get() + " may go through a hash table whose order decides whether code throws");
         }
         return isApartFromOutput(protocol, output, phases)
-                ? phases
+                // the numbers of opening rounds do not come again, so rounds are never alike
+                ? opens ? new Phases(Kind.CLOCKS, phases.clocks(), phases.coordinators(), "") : phases
                 : blocked("output() may read the phase or a timestamp");
     }
 

@@ -72,6 +72,11 @@ final class Closure<P extends RoundProcess<?, ?>> {
         return true;
     }
 
+    /** The node in which a run without an end has stopped the search, if one has. */
+    Optional<Integer> endlessNode() {
+        return isEndless ? Optional.of(edges.size()) : Optional.empty();
+    }
+
     /** What is known of a run without an end, if one has stopped the search. */
     Optional<String> endless() {
         if (!isEndless) {

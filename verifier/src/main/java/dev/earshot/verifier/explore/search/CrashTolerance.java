@@ -68,11 +68,14 @@ final class CrashTolerance<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The proper subsets of the group, as bits and in ascending order, with which each good round is possible in some
+     * The proper subsets of the group of at least this size, as bits and in ascending order, with which each good round is possible in some
      * reachable state. No other set of live processes is tolerated.
      */
-    List<Integer> candidates() {
-        List<Integer> sets = IntStream.range(1, (1 << n) - 1).boxed().toList();
+    List<Integer> candidates(int leastSize) {
+        List<Integer> sets = IntStream.range(1, (1 << n) - 1)
+                .filter(set -> Integer.bitCount(set) >= leastSize)
+                .boxed()
+                .toList();
         for (int link = 0; link < goodRounds.size() && !sets.isEmpty(); link++) {
             Set<Allowed> possible = new HashSet<>();
             for (int number = 0; number < prefixes.size(); number++) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the heard-of sets of an edge again, in a search that tells processes apart. */
 @NullMarked
 final class FullestRound {
+    /** The successors of one state among which a search chooses, if it need not see them all. */
+    static final int SUCCESSORS = 100_000;
+
     private FullestRound() {}
 
     /** The round from the state to such a successor in which the fewest messages are missing. */
@@ -23,9 +26,17 @@ final class FullestRound {
         int[] moved = new int[n];
         int[] altered = new int[n];
         int[] received = {-1};
-        expander.expand(state, hearing, new Expander.Sink() {
+        StoppingSink.expand(expander, state, hearing, new StoppingSink() {
+            private long listed;
+
+            @Override
+            public boolean isFull() {
+                return received[0] >= 0 && listed >= SUCCESSORS;
+            }
+
             @Override
             public void next(int[] successor, int changed) {
+                listed++;
                 int messages = 0;
                 for (int p = 0; p < n; p++) {
                     messages += Integer.bitCount(expander.heard(p));

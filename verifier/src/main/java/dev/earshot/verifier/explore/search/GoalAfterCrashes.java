@@ -1,8 +1,11 @@
 package dev.earshot.verifier.explore.search;
 
+import dev.earshot.specs.Global;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,20 +27,25 @@ enum GoalAfterCrashes {
     UNKNOWN;
 
     static <P extends RoundProcess<?, ?>> GoalAfterCrashes of(Prefixes<P> prefixes, PidSet live, int[] state) {
-        int n = prefixes.plan.setup().n();
+        return GoalAfterCrashes.<P>of(prefixes.plan.setup().n(), live, view -> prefixes.isGoal(state, view));
+    }
+
+    /** @param holdsOf whether the goal holds of a view of the state */
+    static <P extends RoundProcess<?, ?>> GoalAfterCrashes of(
+            int n, PidSet live, Predicate<UnaryOperator<Global<P>>> holdsOf) {
         if (live.size() == n) {
-            return prefixes.isGoal(state) ? REACHED : MISSED;
+            return holdsOf.test(all -> all) ? REACHED : MISSED;
         }
         AtomicBoolean readsCrashed = new AtomicBoolean();
         Runnable onCrashed = () -> readsCrashed.set(true);
-        boolean holds = prefixes.isGoal(state, all -> new LiveProcesses<>(all, live, n, onCrashed));
-        if (holds != prefixes.isGoal(state, all -> new LiveProcesses<>(all, live, live.size(), onCrashed))
+        boolean holds = holdsOf.test(all -> new LiveProcesses<>(all, live, n, onCrashed));
+        if (holds != holdsOf.test(all -> new LiveProcesses<>(all, live, live.size(), onCrashed))
                 || readsCrashed.get()) {
             return UNKNOWN;
         }
         if (holds) {
             return REACHED;
         }
-        return prefixes.isGoal(state) ? UNKNOWN : MISSED;
+        return holdsOf.test(all -> all) ? UNKNOWN : MISSED;
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param hasEveryState whether the prefixes that were searched lead to all reachable states
  * @param repetitions empty if it was not asked
- * @param stable empty unless no number of repetitions is known to suffice
+ * @param stable empty if a run blocks already, or good rounds suffice that need one coordinator at most
  * @param stopped why the searches have ended before they had a result, if so
  */
 @NullMarked
@@ -29,10 +29,15 @@ public record GoodRoundSearches(
      * Searches the group of the options.
      *
      * @param neverSuffice whether another group has shown that no number of repetitions suffices
+     * @param blocks whether another group has a run that blocks
      * @throws IllegalArgumentException if the protocol has no such termination, or the options break a constraint
      */
     public static <P extends RoundProcess<?, ?>> GoodRoundSearches of(
-            Protocol<P> protocol, ExplorationOptions options, String termination, boolean neverSuffice) {
+            Protocol<P> protocol,
+            ExplorationOptions options,
+            String termination,
+            boolean neverSuffice,
+            boolean blocks) {
         Setup<P> setup = setup(protocol, options, termination);
         GoodPhases<P> phases = setup.terminations().get(0).once();
         int stated = setup.terminations().get(0).timesStated().orElse(1);
@@ -42,7 +47,7 @@ public record GoodRoundSearches(
                         phases,
                         plan -> plan.doubt().isPresent()
                                 ? stoppedFor(SearchSpace.DOUBTED + plan.doubt().get())
-                                : of(new Prefixes<>(plan, phases), stated, neverSuffice),
+                                : of(new Prefixes<>(plan, phases), stated, neverSuffice, blocks),
                         GoodRoundSearches::stoppedFor);
     }
 
@@ -55,7 +60,7 @@ public record GoodRoundSearches(
                 .toleratingCounters()
                 .walkedTowards(
                         phases,
-                        plan -> new MissedGoalSearch<>(new Prefixes<>(plan, phases)).run(),
+                        plan -> new GoodRoundFilter<>(new Prefixes<>(plan, phases)).againstStated(),
                         why -> Optional.empty());
     }
 
@@ -69,13 +74,21 @@ public record GoodRoundSearches(
     }
 
     private static <P extends RoundProcess<?, ?>> GoodRoundSearches of(
-            Prefixes<P> prefixes, int stated, boolean neverSuffice) {
+            Prefixes<P> prefixes, int stated, boolean neverSuffice, boolean blocks) {
         Optional<Repetitions> repetitions =
                 neverSuffice ? Optional.empty() : Optional.of(new RepetitionSearch<>(prefixes, stated).run());
-        Optional<StableRuns> stable = repetitions.orElse(null) instanceof Repetitions.Enough
-                ? Optional.empty()
-                : Optional.of(new StableNetworkSearch<>(prefixes).run());
+        boolean suffice = repetitions.orElse(null) instanceof Repetitions.Enough enough
+                && !mayNeedSeveralTurns(prefixes, enough.times());
+        Optional<StableRuns> stable =
+                suffice || blocks ? Optional.empty() : Optional.of(new StableNetworkSearch<>(prefixes, 1).run());
         return new GoodRoundSearches(prefixes.areAll(), repetitions, stable, Optional.empty());
+    }
+
+    /** Several good phases may need as many live coordinators in a row, which one crash can rule out for ever. */
+    private static boolean mayNeedSeveralTurns(Prefixes<?> prefixes, int times) {
+        SearchSpace<?> plan = prefixes.plan;
+        return (times > 1 || prefixes.phases.links().size() > plan.rounds().perPhase())
+                && (plan.kept().coordinator() || plan.kept().roundNumber());
     }
 
     private static GoodRoundSearches stoppedFor(String why) {

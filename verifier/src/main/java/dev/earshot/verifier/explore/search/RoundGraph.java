@@ -9,7 +9,9 @@ import dev.earshot.verifier.explore.symmetry.Canonical;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -56,6 +58,9 @@ final class RoundGraph<P extends RoundProcess<?, ?>> {
     /** By node, the number of the last expansion that has led to it. */
     private int[] lastSeen = new int[64];
 
+    /** The heard-of assignments of the rounds that have led to a node first, where those are not the network's. */
+    private final Map<Integer, List<Product>> foundUnder = new HashMap<>();
+
     private int expansions;
     private long steps;
     private boolean hasThrown;
@@ -99,12 +104,25 @@ final class RoundGraph<P extends RoundProcess<?, ?>> {
 
     /** The nodes that one round leads to, each once. New ones are added. */
     int[] expand(int node) {
+        return expand(node, network.hearing(state(node), position(node)), Long.MAX_VALUE);
+    }
+
+    /** The same for some of the network's rounds. Of more than {@link FullestRound#SUCCESSORS}, it gives the first ones. */
+    int[] expand(int node, List<Product> hearing) {
+        int known = size();
+        int[] found = expand(node, hearing, steps + FullestRound.SUCCESSORS);
+        for (int added = known; added < size(); added++) {
+            foundUnder.put(added, hearing);
+        }
+        return found;
+    }
+
+    private int[] expand(int node, List<Product> hearing, long lastStep) {
         int[] from = state(node);
-        int position = position(node);
-        int next = (position + 1) % network.period();
+        int next = (position(node) + 1) % network.period();
         int expansion = ++expansions;
         List<Integer> found = new ArrayList<>();
-        expander.expand(from, network.hearing(from, position), new Expander.Sink() {
+        StoppingSink.expand(expander, from, hearing, new StoppingSink() {
             @Override
             public void next(int[] successor, int changed) {
                 steps++;
@@ -120,6 +138,11 @@ final class RoundGraph<P extends RoundProcess<?, ?>> {
             @Override
             public void undefined() {
                 hasThrown = true;
+            }
+
+            @Override
+            public boolean isFull() {
+                return steps >= lastStep;
             }
         });
         return found.stream().mapToInt(Integer::intValue).toArray();
@@ -170,7 +193,8 @@ final class RoundGraph<P extends RoundProcess<?, ?>> {
     List<Step> pathTo(int node) {
         List<Step> path = new ArrayList<>();
         for (int at = node; parents[at] >= 0; at = parents[at]) {
-            path.add(step(parents[at], at));
+            List<Product> hearing = foundUnder.get(at);
+            path.add(hearing == null ? step(parents[at], at) : new Step(state(parents[at]), hearing, state(at)));
         }
         Collections.reverse(path);
         return path;

@@ -1,7 +1,10 @@
 package dev.earshot.verifier.explore.search;
 
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
 import dev.earshot.verifier.explore.search.CrashTolerance.Tolerated;
 import dev.earshot.verifier.explore.state.Product;
@@ -38,6 +41,7 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
     private final SearchSpace<P> plan;
     private final int n;
     private final int everybody;
+    private final int leastLive;
     private final HeardOfAssignments<P> assumed;
     private final CrashTolerance<P> tolerance;
 
@@ -88,7 +92,9 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
         }
     }
 
-    StableNetworkSearch(Prefixes<P> prefixes) {
+    /** @param leastLive no more processes crash than leave so many */
+    StableNetworkSearch(Prefixes<P> prefixes, int leastLive) {
+        this.leastLive = leastLive;
         this.prefixes = prefixes;
         this.plan = prefixes.plan;
         this.n = plan.setup().n();
@@ -144,6 +150,10 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                     unknown = unknown.or(() -> Optional.of("it is not known which crashes the good rounds tolerate"));
                 }
             }
+            Optional<Trace> growing = closure.endlessNode().flatMap(node -> growingLasso(closure, node, network));
+            if (growing.isPresent()) {
+                return new StableRuns.Block(growing.get(), PidSet.ofBits(everybody & ~live), sufficesWithoutCrash);
+            }
             if (closure.graph.hasThrown()) {
                 unknown = Optional.of("the code throws in a stable network");
             }
@@ -169,9 +179,29 @@ final class StableNetworkSearch<P extends RoundProcess<?, ?>> {
                 : new StableRuns.OutOfBudget();
     }
 
+    /** The lasso of a run in which no state comes back, if only numbers grow in it that make no difference any more. */
+    private Optional<Trace> growingLasso(Closure<P> closure, int end, Stable network) {
+        List<int[]> states =
+                closure.graph.pathTo(end).stream().map(RoundGraph.Step::from).toList();
+        Schedule run = prefixes.runTo(closure.graph, end);
+        int prefix = run.rounds().size() - states.size();
+        boolean blocks = !closure.graph.hasThrown()
+                && run.coins().stream().allMatch(toss -> toss.round() >= Coins.INIT && toss.round() < prefix)
+                && states.stream().allMatch(state -> network.goal(state) == GoalAfterCrashes.MISSED);
+        if (!blocks) {
+            return Optional.empty();
+        }
+        return LassoCheck.within(plan.setup().protocol(), prefixes.phases, run, prefix)
+                .filter(lasso -> network.live == everybody
+                        || tolerance.from(
+                                        states.subList(lasso.loop().orElseThrow() - prefix, states.size()),
+                                        network.live)
+                                == Tolerated.YES);
+    }
+
     /** All processes, and then the smaller sets that the good rounds may tolerate, the largest first. */
     private List<Integer> liveSets() {
-        List<Integer> sets = new ArrayList<>(tolerance.candidates());
+        List<Integer> sets = new ArrayList<>(tolerance.candidates(leastLive));
         sets.sort(Comparator.comparingInt(Integer::bitCount).reversed());
         sets.add(0, everybody);
         return sets;

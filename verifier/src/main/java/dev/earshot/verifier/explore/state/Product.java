@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.state;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -33,6 +34,20 @@ public record Product(MaskSet[] allowed, boolean meeting, int[] altered, int hon
             }
         }
         return new Product(simple, meeting, altered, honest);
+    }
+
+    /** Those that the other allows too; empty if it leaves a process no set. The other restricts single processes only. */
+    public Optional<Product> and(Product other) {
+        MaskSet[] both = other.allowed.clone();
+        for (int p = 0; p < both.length; p++) {
+            if (allowed[p] != null) {
+                both[p] = both[p] == null ? allowed[p] : both[p].and(allowed[p]);
+            }
+            if (both[p] != null && both[p].isEmpty()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new Product(both, meeting, altered, honest));
     }
 
     /** The set of which all hear, where it is the only one and no message is altered; else -1. */

@@ -341,6 +341,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     public int roundNumbers() {
         return clocks != null
                 ? (clocks.canonical(setup.n()) + clocks.period()) * rounds.perPhase()
+                        + rounds.order().opening()
                 : rounds.period() > 0 ? rounds.period() : rounds.bound() + 1;
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.symmetry;
 
 import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.state.LocalStates;
@@ -24,6 +25,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     private final int n;
     private final StateLayout layout;
     private final int perPhase;
+    private final RoundOrder order;
     private final LocalStates locals;
     private final TimestampAbstraction clocks;
     private final int canonical;
@@ -48,6 +50,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         this.n = plan.setup().n();
         this.layout = plan.layout();
         this.perPhase = plan.rounds().perPhase();
+        this.order = plan.rounds().order();
         this.locals = plan.locals();
         this.clocks = clocks;
         this.canonical = clocks.canonical(n);
@@ -60,7 +63,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     /** Moves a state to its fixed phase. */
     public void normalise(int[] state) {
         int round = state[StateLayout.ROUND];
-        int now = round / perPhase;
+        int now = order.phase(round);
         if (now < clocks.firstMerged()) {
             return;
         }
@@ -75,7 +78,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
             key[i + 1] = values[i] - clocks.early();
         }
         moves.move(state, key, local -> moved(now, phase, local, distinct));
-        state[StateLayout.ROUND] = phase * perPhase + round % perPhase;
+        state[StateLayout.ROUND] = order.round(phase, order.place(round));
     }
 
     /** Sorts the distinct timestamps that are neither early nor recent into {@link #values}, and counts them. */
@@ -143,7 +146,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
 
     /** Whether the state stands for others. */
     public boolean isMerged(int[] state) {
-        return state[StateLayout.ROUND] / perPhase >= clocks.firstMerged();
+        return order.phase(state[StateLayout.ROUND]) >= clocks.firstMerged();
     }
 
     /**
@@ -152,7 +155,7 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
      * @param state one of a fixed phase
      */
     public int[] disguised(int[] state) {
-        int now = state[StateLayout.ROUND] / perPhase;
+        int now = order.phase(state[StateLayout.ROUND]);
         int shift = (now + 3) * clocks.period();
         int[] disguised = state.clone();
         disguises.move(

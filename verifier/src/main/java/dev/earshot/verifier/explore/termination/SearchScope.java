@@ -1,6 +1,8 @@
 package dev.earshot.verifier.explore.termination;
 
 import dev.earshot.specs.lockstep.Inputs;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +33,11 @@ record SearchScope(int n, OptionalInt values, boolean hasSmallParameters) {
                 || (type == Boolean.class && tried == 2)
                 || (type.isEnum() && tried == type.getEnumConstants().length);
         return new SearchScope(n, areAll ? OptionalInt.empty() : OptionalInt.of(tried));
+    }
+
+    static SearchScope of(Protocol<?> protocol, ExplorationOptions options, boolean hasSmallParameters) {
+        SearchScope ofInputs = of(protocol.inputs(), options.values(), options.n());
+        return hasSmallParameters ? ofInputs.withSmallParameters() : ofInputs;
     }
 
     SearchScope withSmallParameters() {

@@ -8,7 +8,6 @@ import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.GoodRoundSearches;
 import dev.earshot.verifier.explore.search.Repetitions;
-import dev.earshot.verifier.explore.search.StableRuns;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -25,34 +24,24 @@ import java.util.stream.Stream;
 public final class TerminationFindings {
     private record Instance(Protocol<?> protocol, ExplorationOptions options) {}
 
-    private record Blocked(StableRuns.Block run, SearchScope scope) {}
-
     /** A claim of an earlier good round that a run has broken when the good rounds came so many times. */
     private record BrokenClaim(String name, int times) {}
-
-    private static final String OUT_OF_BUDGET = "the budget ran out";
 
     private final GoodPhases<?> phases;
     private final boolean hasSmallParameters;
     private final TerminationWording wording;
     private final RepetitionCounts counts = new RepetitionCounts();
-    private final SearchedGroups stable = new SearchedGroups();
+    private final StableFindings stable;
     private final Set<BrokenClaim> refutedClaims = new LinkedHashSet<>();
 
     /** Those whose stable network is not searched yet, since their good rounds suffice. */
     private final List<Instance> postponed = new ArrayList<>();
 
     private Optional<Trace> never = Optional.empty();
-    private Optional<Blocked> block = Optional.empty();
-    private boolean needsLuck;
-    private boolean hasCrashes;
     private boolean mayBeTold;
 
     /** Why a group may need more than any number of repetitions. */
     private Optional<String> doubtOfRepetitions = Optional.empty();
-
-    /** Why a group may block. */
-    private Optional<String> doubtOfStableRuns = Optional.empty();
 
     /** Why a group was not searched. */
     private Optional<String> skipped = Optional.empty();
@@ -70,6 +59,7 @@ public final class TerminationFindings {
     public TerminationFindings(GoodPhases<?> phases, boolean hasSmallParameters) {
         this.phases = phases;
         this.hasSmallParameters = hasSmallParameters;
+        this.stable = new StableFindings(hasSmallParameters);
         this.wording = new TerminationWording(phases);
     }
 
@@ -80,16 +70,16 @@ public final class TerminationFindings {
      * @throws dev.earshot.specs.ProtocolException if the code of a condition or of {@code init} throws
      */
     public <P extends RoundProcess<?, ?>> void search(Protocol<P> protocol, ExplorationOptions options) {
-        GoodRoundSearches found = GoodRoundSearches.of(protocol, options, phases.name(), never.isPresent());
+        GoodRoundSearches found =
+                GoodRoundSearches.of(protocol, options, phases.name(), never.isPresent(), stable.blocks());
         boolean isWhole = found.hasEveryState() && Explorer.triesEveryLie(protocol, options);
         mayBeTold |= protocol.telling().mightHappen()
                 && protocol.spec().terminations().stream()
                         .anyMatch(it -> it.name().equals(phases.name())
                                 && protocol.telling().results().goal(it).isPresent());
-        SearchScope ofInputs = SearchScope.of(protocol.inputs(), options.values(), options.n());
-        SearchScope scope = hasSmallParameters ? ofInputs.withSmallParameters() : ofInputs;
+        SearchScope scope = SearchScope.of(protocol, options, hasSmallParameters);
         found.repetitions().ifPresent(it -> add(it, scope, isWhole));
-        found.stable().ifPresent(it -> add(it, scope, isWhole));
+        found.stable().ifPresent(it -> stable.add(it, protocol, options, isWhole));
         found.stopped().ifPresent(why -> {
             skipped = Optional.of(why);
             counts.addOpen(options.n());
@@ -126,22 +116,7 @@ public final class TerminationFindings {
         } else if (found instanceof Repetitions.Unknown unknown) {
             doubtOfRepetitions = doubtOfRepetitions.or(() -> Optional.of("for " + scope.text() + ", " + unknown.why()));
         } else {
-            skipped = Optional.of(OUT_OF_BUDGET);
-        }
-    }
-
-    private void add(StableRuns found, SearchScope scope, boolean isWhole) {
-        if (found instanceof StableRuns.End end) {
-            stable.add(scope, isWhole && end.isOfAllStarts());
-            needsLuck |= end.needsLuck();
-            hasCrashes |= end.hasCrashes();
-        } else if (found instanceof StableRuns.Block blocked) {
-            block = Optional.of(new Blocked(blocked, scope));
-        } else if (found instanceof StableRuns.Unknown unknown) {
-            doubtOfStableRuns = doubtOfStableRuns.or(() -> Optional.of("for n=" + scope.n() + ", " + unknown.why()));
-        } else {
-            skipped = Optional.of(OUT_OF_BUDGET);
-            stable.addOpen(scope.n());
+            skipped = Optional.of(StableFindings.OUT_OF_BUDGET);
         }
     }
 
@@ -170,14 +145,18 @@ public final class TerminationFindings {
         return name.equals(phases.name() + ": " + link.reached());
     }
 
-    /** Whether no further group can change the answer. */
+    /** Whether no further group can change the answer. After a crash that blocks, the number of repetitions still counts. */
     public boolean isSettled() {
-        return block.isPresent();
+        return stable.blocksWithoutCrash() || (stable.blocks() && !hasNumber());
+    }
+
+    private boolean hasNumber() {
+        return never.isEmpty() && doubtOfRepetitions.isEmpty() && counts.neededAmong() > 0;
     }
 
     /** The number of repetitions that the answer is about, if no finding speaks against it. */
     public OptionalInt times() {
-        boolean isOpen = block.isEmpty() && never.isEmpty() && doubtOfRepetitions.isEmpty();
+        boolean isOpen = !isSettled() && never.isEmpty() && doubtOfRepetitions.isEmpty();
         return isOpen && counts.times() <= GoodPhases.mostTimes()
                 ? OptionalInt.of(advisedTimes())
                 : OptionalInt.empty();
@@ -205,21 +184,25 @@ public final class TerminationFindings {
 
     /** Whether the answer covers every reachable state of the groups that were searched. */
     public boolean isWhole() {
-        return skipped.isEmpty() && counts.checked().areWhole() && stable.areWhole();
+        return skipped.isEmpty() && counts.checked().areWhole() && (never.isEmpty() || stable.areWhole());
     }
 
     /** The answer. */
     public TerminationDiagnosis diagnosis(Trial trial) {
-        if (block.isPresent()) {
-            return wording.blocks(block.get().run(), block.get().scope());
+        if (stable.blocks()) {
+            return Optional.of(ofRepetitions(trial))
+                    .filter(number -> !isSettled() && number.times().isPresent())
+                    .map(number -> wording.blocksDespite(number, stable))
+                    .orElseGet(() -> wording.blocks(stable));
         }
+        Optional<String> doubt = stable.doubt().or(counts::missedRun);
         if (never.isPresent()) {
-            Optional<String> doubt = doubtOfStableRuns.or(counts::missedRun);
-            return doubt.isPresent() || stable.isEmpty()
-                    ? wording.never(never.get(), doubt.orElse(OUT_OF_BUDGET))
-                    : wording.tooWeak(never.get(), stable, needsLuck, hasCrashes);
+            return doubt.isPresent() ? wording.never(never.get(), doubt.get()) : wording.tooWeak(never.get(), stable);
         }
-        return ofRepetitions(trial);
+        TerminationDiagnosis ofNumber = ofRepetitions(trial);
+        return ofNumber.times().isEmpty() && doubt.isEmpty()
+                ? wording.stableSuffices(stable, ofNumber.evidence())
+                : ofNumber;
     }
 
     private TerminationDiagnosis ofRepetitions(Trial trial) {
@@ -243,7 +226,7 @@ public final class TerminationFindings {
         if (!checked.isWhole(neededAmong) && !(trial instanceof Trial.Proved)) {
             return wording.undecided(
                     times == 1
-                            ? skipped.orElse(OUT_OF_BUDGET)
+                            ? skipped.orElse(StableFindings.OUT_OF_BUDGET)
                             : "at least " + times + " times are needed for n=" + neededAmong
                                     + ", where the budget ran out");
         }

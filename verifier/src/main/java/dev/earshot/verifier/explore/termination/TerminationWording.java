@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.explore.search.StableRuns;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import dev.earshot.verifier.verdict.TerminationDiagnosis.Answer;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Puts each answer on a termination into words, with its evidence and the next step. */
 public final class TerminationWording {
@@ -23,9 +26,35 @@ public final class TerminationWording {
     public static final String BY_HAND = "look at the good rounds at the end of the refuting run; strengthen them with"
             + " when(…), repeat them with times(…), or fix the algorithm";
 
+    private static final String STATE =
+            "state good rounds with spec.termination(…), which verify then proves or refutes";
+    private static final String BAD_LUCK = "no number of good rounds suffices, since coins can fall badly every time";
+
     private final GoodPhases<?> phases;
 
-    TerminationWording(GoodPhases<?> phases) {
+    /** The next step where the conditions are too weak, and no others were derived. */
+    private static final String DERIVE = "strengthen the conditions; earshot verify derives good rounds that suffice";
+
+    /** The next step after this answer, if good rounds were derived. */
+    public static String toUseDerived(TerminationDiagnosis answer, DerivedRounds derived) {
+        String step = derived.isProved()
+                ? "replace the good rounds by the derived ones"
+                : "try the derived good rounds, which are not proved";
+        return answer.crashed().isEmpty()
+                ? step
+                : "if it need not survive so many crashes, " + step + "; otherwise fix the algorithm";
+    }
+
+    /** The next step after this answer, if the derivation has found none. */
+    public static String withoutDerived(TerminationDiagnosis answer) {
+        return "no good rounds were derived; "
+                + (answer.crashed().isEmpty()
+                        ? BY_HAND
+                        : "fix the algorithm, or strengthen them with when(…) so that they allow fewer crashes");
+    }
+
+    /** The words for this termination. */
+    public TerminationWording(GoodPhases<?> phases) {
         this.phases = phases;
     }
 
@@ -96,20 +125,70 @@ public final class TerminationWording {
         return phases.links().get(phases.links().size() - 1);
     }
 
-    TerminationDiagnosis tooWeak(Trace lasso, SearchedGroups stable, boolean needsLuck, boolean hasCrashes) {
-        String ofStable = "once " + (hasCrashes ? "the live" : "all")
+    /** That a stable network leads to the goal also after crashes, as a clause; empty if that was not seen. */
+    public Optional<String> ofSurvivedCrashes(StableFindings stable) {
+        return stable.hasCrashes() && stable.doubt().isEmpty() && !stable.blocks()
+                ? Optional.of("the algorithm survives more than these rounds: " + ofStable(stable))
+                : Optional.empty();
+    }
+
+    private String ofStable(StableFindings stable) {
+        return "once " + (stable.hasCrashes() ? "the live" : "all")
                 + " processes hear each other and coordinate in turn, they reach the goal "
-                + (needsLuck ? "with probability 1, " : "") + stable.text(whereItStarts());
-        List<String> evidence = List.of(
-                ofGoodRounds(lasso),
-                ofStable,
-                hasCrashes
-                        ? "only crashes that the assumptions and the good rounds tolerate were searched"
-                        : "no crash was searched");
-        return needsLuck
+                + (stable.needsLuck() ? "with probability 1, " : "")
+                + stable.searched().text(whereItStarts());
+    }
+
+    private static String ofCrashes(StableFindings stable) {
+        return stable.hasCrashes()
+                ? "only crashes that the assumptions and the good rounds tolerate were searched"
+                : "no crash was searched";
+    }
+
+    /** @param why nothing is known of the good rounds */
+    TerminationDiagnosis stableSuffices(StableFindings stable, List<String> why) {
+        return withoutRun(
+                Answer.UNDECIDED,
+                "a stable network suffices " + stable.searched().summary()
+                        + "; it is not known whether more good rounds would",
+                Stream.concat(Stream.of(ofStable(stable), ofCrashes(stable)), why.stream())
+                        .toList(),
+                Optional.of(BY_HAND));
+    }
+
+    /**
+     * The answer where no good rounds were derived, for a termination without conditions.
+     *
+     * @param why the search has found none
+     */
+    public TerminationDiagnosis withoutGoodRounds(StableFindings stable, String why) {
+        if (stable.blocks()) {
+            return blocksUnclaimed(stable);
+        }
+        if (stable.doubt().isPresent()) {
+            return notDerived(List.of(why, stable.doubt().get()));
+        }
+        return stable.needsLuck()
+                ? withoutRun(Answer.NEEDS_LUCK, BAD_LUCK, List.of(ofStable(stable)), Optional.empty())
+                : withoutRun(
+                        Answer.UNDECIDED,
+                        "no good rounds were derived, but a stable network suffices "
+                                + stable.searched().summary(),
+                        List.of(why, ofStable(stable)),
+                        Optional.of(STATE));
+    }
+
+    /** The answer where nothing is known of a termination without conditions. */
+    public TerminationDiagnosis notDerived(List<String> why) {
+        return withoutRun(Answer.UNDECIDED, "it is not known when the algorithm decides", why, Optional.of(STATE));
+    }
+
+    TerminationDiagnosis tooWeak(Trace lasso, StableFindings stable) {
+        List<String> evidence = List.of(ofGoodRounds(lasso), ofStable(stable), ofCrashes(stable));
+        return stable.needsLuck()
                 ? withLasso(
                         Answer.NEEDS_LUCK,
-                        "no number of good rounds suffices, since coins can fall badly every time",
+                        BAD_LUCK,
                         evidence,
                         "claim a goal that does not depend on coins, or state with from(…) the lucky states from which the"
                                 + " good rounds suffice",
@@ -117,9 +196,10 @@ public final class TerminationWording {
                         PidSet.empty())
                 : withLasso(
                         Answer.TOO_WEAK,
-                        "the good rounds never suffice, but a stable network does " + stable.summary(),
+                        "the good rounds never suffice, but a stable network does "
+                                + stable.searched().summary(),
                         evidence,
-                        "the conditions are too weak; add a when(…) that the loop does not satisfy",
+                        DERIVE,
                         lasso,
                         PidSet.empty());
     }
@@ -130,7 +210,7 @@ public final class TerminationWording {
                 Answer.UNDECIDED,
                 "the good rounds never suffice; it is not known whether a stable network does",
                 List.of(ofGoodRounds(lasso), why),
-                "add a when(…) that the loop does not satisfy; if there is none, fix the algorithm",
+                DERIVE,
                 lasso,
                 PidSet.empty());
     }
@@ -143,41 +223,121 @@ public final class TerminationWording {
         return " can repeat forever without reaching \"" + goal().reached() + '"';
     }
 
-    /** @param scope that of the search which has found the run */
-    TerminationDiagnosis blocks(StableRuns.Block block, SearchScope scope) {
-        Trace lasso = block.lasso();
-        PidSet crashed = block.crashed();
-        List<String> evidence = new ArrayList<>();
-        evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso)
-                + missesGoal() + ", although "
-                + (crashed.isEmpty() ? "all" : "the live") + " processes hear each other"
-                + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
-        if (!crashed.isEmpty()) {
-            evidence.add("the good rounds can be met although no live process hears " + names(crashed)
-                    + (block.needsCrash()
-                            ? "; without a crash, a stable network suffices in this group" + scope.withValues()
-                                    + phases.start()
-                                            .map(start -> ", starting from \"" + start.name() + '"')
-                                            .orElse("")
-                            : ""));
+    TerminationDiagnosis blocks(StableFindings stable) {
+        StableRuns.Block block = stable.block().orElseThrow();
+        if (block.crashed().isEmpty()) {
+            return blocksUnclaimed(stable);
         }
-        if (lasso.protocol().filter(it -> mayBeTold(it, lasso, crashed)).isPresent()) {
-            evidence.add(
-                    "a live process has a result, which a running group would tell the others; the rounds alone do not");
+        List<String> evidence = ofBlock(block);
+        evidence.add(
+                1,
+                "the good rounds can be met although no live process hears " + names(block.crashed())
+                        + withoutCrash(stable));
+        withoutCondition(block.lasso()).ifPresent(rounds -> evidence.add(2, rounds));
+        return withLasso(
+                Answer.BLOCKS,
+                "the good rounds allow " + share(block) + " to crash, and then the algorithm blocks",
+                evidence,
+                "if it need not survive so many crashes, " + DERIVE + "; otherwise fix the algorithm",
+                block.lasso(),
+                block.crashed());
+    }
+
+    /** The answer on a run that blocks, which does not speak of good rounds. */
+    public TerminationDiagnosis blocksUnclaimed(StableFindings stable) {
+        StableRuns.Block block = stable.block().orElseThrow();
+        boolean hasCrash = !block.crashed().isEmpty();
+        List<String> evidence = ofBlock(block);
+        if (hasCrash) {
+            evidence.add(1, "no live process hears " + names(block.crashed()) + withoutCrash(stable));
         }
         return withLasso(
                 Answer.BLOCKS,
-                "the algorithm blocks"
-                        + (crashed.isEmpty()
-                                ? ""
-                                : " after " + names(crashed) + (crashed.size() == 1 ? " has" : " have") + " crashed"),
+                "the algorithm blocks" + (hasCrash ? " " + ifCrashed(block) : ""),
                 evidence,
-                crashed.isEmpty()
-                        ? "fix the algorithm, which misses the goal although no message of the loop is lost"
-                        : "fix the algorithm; if it need not survive so many crashes, the conditions are too weak, and must"
-                                + " ask for more processes",
-                lasso,
-                crashed);
+                hasCrash
+                        ? "fix the algorithm if it must survive that"
+                        : "fix the algorithm, which misses the goal although no message of the loop is lost",
+                block.lasso(),
+                block.crashed());
+    }
+
+    /** The answer on a number of repetitions, where a crash can keep them from ever coming. */
+    TerminationDiagnosis blocksDespite(TerminationDiagnosis number, StableFindings stable) {
+        StableRuns.Block block = stable.block().orElseThrow();
+        List<String> evidence = new ArrayList<>(number.evidence());
+        evidence.addAll(ofBlock(block));
+        evidence.add("the turns of " + names(block.crashed())
+                + ", whom no live process hears, keep the good rounds from coming so often in a row");
+        return new TerminationDiagnosis(
+                number.claim(),
+                number.answer(),
+                number.headline() + ", but the algorithm blocks " + ifCrashed(block),
+                evidence,
+                Optional.of("fix the algorithm if it must survive that"
+                        + number.next().map(it -> "; otherwise " + it).orElse("")),
+                number.times(),
+                number.isProved(),
+                Optional.of(block.lasso()),
+                block.crashed());
+    }
+
+    private List<String> ofBlock(StableRuns.Block block) {
+        Trace lasso = block.lasso();
+        List<String> evidence = new ArrayList<>();
+        evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso) + missesGoal() + ", although "
+                + (block.crashed().isEmpty() ? "all" : "the live") + " processes hear each other"
+                + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
+        if (lasso.protocol().filter(it -> mayBeTold(it, lasso, block.crashed())).isPresent()) {
+            evidence.add(
+                    "a live process has a result, which a running group would tell the others; the rounds alone do not");
+        }
+        return evidence;
+    }
+
+    private String withoutCrash(StableFindings stable) {
+        return stable.block().orElseThrow().needsCrash()
+                ? "; without a crash, a stable network suffices in this group" + stable.valuesOfBlock()
+                        + phases.start()
+                                .map(start -> ", starting from \"" + start.name() + '"')
+                                .orElse("")
+                : "";
+    }
+
+    /** The good rounds that ask for nothing, as a clause. */
+    private Optional<String> withoutCondition(Trace lasso) {
+        Protocol<?> protocol = lasso.protocol().orElseThrow();
+        List<String> rounds = IntStream.range(0, phases.once().links().size())
+                .filter(link -> phases.once().links().get(link).conditions().isEmpty())
+                .mapToObj(link -> (link + 1) + " ("
+                        + protocol.roundName(protocol.roundOrder().inPhases(link)) + ")")
+                .toList();
+        return rounds.isEmpty()
+                ? Optional.empty()
+                : Optional.of((rounds.size() == 1 ? "good round " : "good rounds ") + String.join(" and ", rounds)
+                        + (rounds.size() == 1 ? " has" : " have") + " no condition");
+    }
+
+    private static String share(StableRuns.Block block) {
+        return block.crashed().size() + " of " + block.lasso().schedule().n() + " processes";
+    }
+
+    private static String ifCrashed(StableRuns.Block block) {
+        return "if " + share(block) + (block.crashed().size() == 1 ? " crashes" : " crash");
+    }
+
+    private TerminationDiagnosis withoutRun(
+            Answer answer, String headline, List<String> evidence, Optional<String> next) {
+        return new TerminationDiagnosis(
+                phases.name(),
+                answer,
+                headline,
+                evidence,
+                next,
+                OptionalInt.empty(),
+                false,
+                Optional.empty(),
+                PidSet.empty());
     }
 
     private static boolean mayBeTold(Protocol<?> protocol, Trace lasso, PidSet crashed) {

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Turns lemmas into named invariants, and into the statements of a specification. */
-final class SpecStatementWriter {
+public final class SpecStatementWriter {
     static final CodePlace PLACE = new CodePlace("inferred", 0);
 
     private final Protocol<?> protocol;
@@ -126,7 +126,8 @@ final class SpecStatementWriter {
                 .toList();
     }
 
-    private static String quoted(String name) {
+    /** The name as a literal of Java. */
+    public static String quoted(String name) {
         return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 

@@ -112,6 +112,7 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
         Set<String> optional = new HashSet<>();
         alone.spec().majorityClaim().ifPresent(any -> optional.add(MajorityClaim.NAME));
         alone.spec().terminations().forEach(it -> optional.add(it.name()));
+        alone.spec().crashClaims().forEach(it -> optional.add(it.name()));
         alone.spec().claims().stream()
                 .filter(it -> it.kind() == Claim.Kind.REACHABLE)
                 .forEach(it -> optional.add(it.name()));

@@ -1,9 +1,11 @@
 package dev.earshot.verifier.pipeline.liveness;
 
+import dev.earshot.specs.CrashBound;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.GoodRoundChain;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
@@ -15,17 +17,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The {@link LiveSetRequirements} of a chain in words.
  *
- * @param crashes how many crashes the good rounds tolerate; absent if that depends on who crashes
+ * @param crashes how many crashes the good rounds tolerate; absent if no bound is shown
  * @param conditions what the live processes must meet, where the number does not say it all
+ * @param claimable the crashes, if {@link GoodPhases#tolerates} can claim just them
  * @param text one sentence, with all that it takes for granted
  */
-record CrashTolerance(Optional<String> crashes, List<String> conditions, String text) {
+record CrashTolerance(Optional<String> crashes, List<String> conditions, Optional<String> claimable, String text) {
     /**
      * The runtime promises n + 2 phases in a row. With up to n - 1 crashes, a chain of this many phases fits into them
      * so that its coordinator is live.
@@ -37,13 +41,33 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
 
     private static final Optional<String> NONE = Optional.of("none");
 
-    static CrashTolerance of(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
-        CrashTolerance bare = demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands);
+    /** The bounds that are tried where the conditions are no counts, the most crashes first. */
+    private static final List<LiveQuorum> BOUNDS = List.of(
+            LiveQuorum.ofTurns(2),
+            LiveQuorum.ofTurns(3),
+            LiveQuorum.ofTurns(4),
+            new LiveQuorum(1, Terms.sub(Terms.n(), Terms.integer(1))));
+
+    private CrashTolerance(Optional<String> crashes, List<String> conditions, String text) {
+        this(crashes, conditions, Optional.empty(), text);
+    }
+
+    /** @param suffices whether a bound is proved to meet the demands */
+    static CrashTolerance of(
+            RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands, Predicate<LiveQuorum> suffices) {
+        CrashTolerance bare =
+                demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands, suffices);
         return new CrashTolerance(
                 bare.crashes,
                 bare.conditions,
+                bare.crashes.filter(
+                        it -> chain.start().isEmpty() && CrashBound.parse(it).isPresent()),
                 LivenessRequirements.subject(chain.name()) + " " + bare.text
                         + String.join("", provisos(system, chain, demands)));
+    }
+
+    private static String counted(String crashes) {
+        return crashes + (crashes.equals("at most 1") ? " crash" : " crashes");
     }
 
     private static CrashTolerance ofQuorums(List<LiveQuorum> quorums) {
@@ -53,10 +77,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
         String crashes =
                 quorums.isEmpty() ? "fewer than n" : joined(quorums.stream().map(LiveQuorum::crashes));
         if (quorums.stream().allMatch(LiveQuorum::isRelative)) {
-            return new CrashTolerance(
-                    Optional.of(crashes),
-                    List.of(),
-                    "tolerate " + crashes + (crashes.equals("at most 1") ? " crash" : " crashes"));
+            return new CrashTolerance(Optional.of(crashes), List.of(), "tolerate " + counted(crashes));
         }
         return new CrashTolerance(
                 Optional.of(crashes),
@@ -64,17 +85,24 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
                 "tolerate crashes while " + joined(quorums.stream().map(LiveQuorum::live)) + " processes are live");
     }
 
-    private static CrashTolerance ofConditions(LiveSetRequirements demands) {
+    private static CrashTolerance ofConditions(LiveSetRequirements demands, Predicate<LiveQuorum> suffices) {
         // a program gets each formula; the sentence has words in its place
         Map<String, String> words = new LinkedHashMap<>();
         demands.others().forEach(it -> words.putIfAbsent(text(it), inWords(it)));
         demands.quorums().forEach(it -> words.putIfAbsent(text(it), text(it)));
         boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
                 || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
+        Optional<String> bound = isNone
+                ? NONE
+                : BOUNDS.stream().filter(suffices).map(LiveQuorum::crashes).findFirst();
+        String tolerated = isNone
+                ? "tolerate no crash in the worst case"
+                : bound.map(it -> "tolerate " + counted(it) + " in the worst case")
+                        .orElse("are not shown to tolerate a crash");
         return new CrashTolerance(
-                isNone ? NONE : Optional.empty(),
+                bound,
                 List.copyOf(words.keySet()),
-                (isNone ? "tolerate no crash in the worst case, and " : "") + "require that "
+                tolerated + ", and require that "
                         + words.values().stream().distinct().collect(Collectors.joining(", and that ")));
     }
 
@@ -131,15 +159,13 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
 
     private static List<String> provisos(RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands) {
         List<String> provisos = new ArrayList<>();
-        if (demands.needsCoordinator() && demands.quorums().stream().noneMatch(LiveQuorum::needsAll)) {
-            provisos.add(", in a phase whose coordinator is live");
+        if (demands.coordinators() > 0 && demands.quorums().stream().noneMatch(LiveQuorum::needsAll)) {
+            provisos.add(
+                    demands.coordinators() == 1
+                            ? ", in a phase whose coordinator is live"
+                            : ", in " + demands.coordinators() + " phases whose coordinators are live");
         }
-        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
-            provisos.add(", if no message is altered");
-        }
-        if (speaksOfAlive(system, chain)) {
-            provisos.add(", if the live processes were heard in all earlier rounds");
-        }
+        premises(system, chain).forEach(premise -> provisos.add(", if " + premise));
         int phases = (chain.links().size() - 1) / system.places().perPhase() + 1;
         if (phases > PHASES) {
             provisos.add("; they take " + phases + " phases in a row");
@@ -148,6 +174,18 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, String 
                 .ifPresent(start ->
                         provisos.add("; they start from \"" + start.name() + "\", which is not shown to recur"));
         return provisos;
+    }
+
+    /** What the requirements take for granted of a stable network. */
+    static List<String> premises(RoundSystem system, GoodRoundChain chain) {
+        List<String> premises = new ArrayList<>();
+        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
+            premises.add("no message is altered");
+        }
+        if (speaksOfAlive(system, chain)) {
+            premises.add("the live processes were heard in all earlier rounds");
+        }
+        return premises;
     }
 
     private static boolean speaksOfAlive(RoundSystem system, GoodRoundChain chain) {

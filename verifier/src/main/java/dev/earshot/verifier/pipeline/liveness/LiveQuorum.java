@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline.liveness;
 
+import dev.earshot.specs.CrashBound;
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
@@ -7,9 +8,12 @@ import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +35,30 @@ record LiveQuorum(long factor, Term least) {
         return it.is(Operator.LE) || it.is(Operator.LT)
                 ? notNegative(plus(Terms.sub(it.argument(1), it.argument(0)), it.is(Operator.LT) ? -1 : 0))
                 : Optional.empty();
+    }
+
+    /**
+     * Fewer than n/k crashes. A crash spoils at most k of the n turns at which good rounds with k coordinators can begin, so
+     * one turn remains. If those coordinators follow each other, a crash at every k-th turn spoils them all.
+     */
+    static LiveQuorum ofTurns(int k) {
+        return new LiveQuorum(k, plus(Terms.mul(k - 1, Terms.n()), 1));
+    }
+
+    /** The live processes that a bound on crashes leaves; empty if it names something besides n and these parameters. */
+    static Optional<LiveQuorum> of(CrashBound bound, List<Function> parameters) {
+        Map<String, Term> named = new HashMap<>();
+        parameters.forEach(it -> named.put(Vocabulary.fieldOf(it), Terms.apply(it)));
+        named.put(CrashBound.N, Terms.n());
+        Term most = Terms.integer(bound.constant());
+        for (Map.Entry<String, Long> multiple : bound.multiples().entrySet()) {
+            Term value = named.get(multiple.getKey());
+            if (value == null) {
+                return Optional.empty();
+            }
+            most = Terms.add(most, Terms.mul(multiple.getValue(), value));
+        }
+        return Optional.of(new LiveQuorum(bound.divisor(), Terms.sub(Terms.mul(bound.divisor(), Terms.n()), most)));
     }
 
     private static Optional<LiveQuorum> notNegative(Term sum) {

@@ -20,17 +20,19 @@ import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a chain of good rounds demands of the live processes, if every process hears exactly these.
  *
- * <p>Invariant: the quorums, a live coordinator and the other conditions together imply each {@code when} in its round,
+ * <p>Invariant: the quorums, the live coordinators and the other conditions together imply each {@code when} in its round,
  * and each {@code assume} and {@code enforce} in every round. They also imply that the {@link NeededProcesses} of each
  * {@code when} and of the goal are live, and that timed rounds have their {@link TimedRoundQuorum}. The quorums are read off the formulas, which is not
  * trusted: the prover shows the implication for all n, or else the formulas themselves are the conditions. For
@@ -38,10 +40,10 @@ import java.util.function.Predicate;
  * {@code forall p. ho(p, coord(phase))} the live coordinator.
  *
  * @param quorums none of them is known to follow from the others
- * @param needsCoordinator whether the rotating coordinator of one phase must be live
+ * @param coordinators the number of phases whose rotating coordinators must be live; the quorums leave such phases
  * @param others what is neither
  */
-record LiveSetRequirements(List<LiveQuorum> quorums, boolean needsCoordinator, List<Condition> others) {
+record LiveSetRequirements(List<LiveQuorum> quorums, int coordinators, List<Condition> others) {
     /**
      * A conjunct of a condition on heard-of sets or of what the goal needs, about the live processes.
      *
@@ -143,6 +145,15 @@ record LiveSetRequirements(List<LiveQuorum> quorums, boolean needsCoordinator, L
                 it -> it.source() == Source.GOAL && !isOfFixedProcess(it.formula()) && goal.isReached(it, known));
     }
 
+    /** Whether it is proved that all live sets which meet this bound meet the requirements. */
+    boolean areMetWith(LiveQuorum bound, Premises premises, Prover prover) {
+        return Stream.concat(
+                        quorums.stream().map(it -> LiveProcessTerms.byCount(it.formula())),
+                        others.stream().map(Condition::formula))
+                .distinct()
+                .allMatch(formula -> follows(formula, List.of(bound), List.of(), premises, prover));
+    }
+
     /** Equivalent conditions: where one says that a fixed process is live, the others take that for granted. */
     private static List<Condition> givenNamedProcesses(List<Condition> conditions) {
         List<Term> named = conditions.stream()
@@ -173,35 +184,31 @@ record LiveSetRequirements(List<LiveQuorum> quorums, boolean needsCoordinator, L
                         all::add,
                         () -> rest.add(new Condition(
                                 runtime.sufficient(), runtime.assumption(), "round", Source.EVERY_ROUND)));
-        return new LiveSetRequirements(strongest(all, premises, prover), needsCoordinator, rest);
+        return new LiveSetRequirements(strongest(all, premises, prover), coordinators, rest);
     }
 
     private LiveSetRequirements without(Predicate<Condition> isMet) {
         return new LiveSetRequirements(
-                quorums,
-                needsCoordinator,
-                others.stream().filter(isMet.negate()).toList());
+                quorums, coordinators, others.stream().filter(isMet.negate()).toList());
     }
 
-    /** Sorts the conditions into quorums, a coordinator and others. */
+    /** Sorts the conditions into quorums, coordinators and others. */
     private static LiveSetRequirements sorted(List<Condition> conditions, Premises premises, Prover prover) {
         Set<Term> coordinators = new LinkedHashSet<>();
         conditions.stream()
                 .filter(Condition::isOfGoodRound)
                 .forEach(it -> coordinators.addAll(coordinatorsIn(it.formula())));
-        // the runtime gives each coordinator a turn, but two in a row need never be live
-        List<Term> leader = coordinators.size() == 1 ? List.copyOf(coordinators) : List.of();
 
         Set<LiveQuorum> quorums = new LinkedHashSet<>();
         List<Term> implied = new ArrayList<>();
         List<Condition> others = new ArrayList<>();
-        boolean needsCoordinator = false;
+        Set<Term> needed = new HashSet<>();
         for (Condition condition : conditions) {
             Term simple = simplified(condition.formula());
             Optional<LiveQuorum> quorum = LiveQuorum.of(simple)
                     // that all are live is what remains where the actors are not understood, and is no bound
                     .filter(it -> !(condition.isOfActors() && it.needsAll()));
-            List<Term> led = condition.isOfGoodRound() ? leader : List.of();
+            List<Term> led = condition.isOfGoodRound() ? List.copyOf(coordinators) : List.of();
             if (simple.equals(Literal.TRUE) || quorum.isPresent()) {
                 quorum.ifPresent(quorums::add);
                 implied.add(condition.formula());
@@ -214,10 +221,13 @@ record LiveSetRequirements(List<LiveQuorum> quorums, boolean needsCoordinator, L
                     || (inside.size() + used.size() > 0
                             && follows(condition.formula(), inside, used, premises, prover))) {
                 quorums.addAll(inside);
-                needsCoordinator |= !used.isEmpty();
+                needed.addAll(used);
             } else {
                 others.add(condition);
             }
+        }
+        if (needed.size() > 1) {
+            quorums.add(LiveQuorum.ofTurns(needed.size()));
         }
         List<LiveQuorum> strongest = strongest(quorums, premises, prover);
         if (strongest.stream().anyMatch(LiveQuorum::needsAll)) {
@@ -227,8 +237,8 @@ record LiveSetRequirements(List<LiveQuorum> quorums, boolean needsCoordinator, L
         others.removeIf(it -> isImplied.computeIfAbsent(
                 it.formula(), formula -> follows(formula, strongest, List.of(), premises, prover)));
         return follows(Terms.and(implied), strongest, List.of(), premises, prover)
-                ? new LiveSetRequirements(strongest, needsCoordinator, others)
-                : new LiveSetRequirements(List.of(), false, conditions);
+                ? new LiveSetRequirements(strongest, needed.size(), others)
+                : new LiveSetRequirements(List.of(), 0, conditions);
     }
 
     /** A guess at what the formula asks: those that have always been heard are taken to be the live ones. */

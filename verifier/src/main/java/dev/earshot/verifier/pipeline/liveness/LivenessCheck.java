@@ -1,5 +1,7 @@
 package dev.earshot.verifier.pipeline.liveness;
 
+import dev.earshot.specs.CrashClaim;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Spec;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
@@ -67,6 +69,32 @@ public final class LivenessCheck {
         this.runtime = synchrony == Spec.Synchrony.SYNCHRONOUS ? List.of() : TimedRoundQuorum.of(system);
     }
 
+    /**
+     * What the solver has found out about a claim of crashes.
+     *
+     * @param tolerated what is shown to be tolerated, as a clause
+     * @param premises what that takes for granted
+     */
+    public record Tolerated(boolean isProved, String tolerated, List<String> premises) {}
+
+    /**
+     * Asks the solver whether the good rounds come with so many crashes.
+     *
+     * @throws ProtocolException if the bound names something besides n and the parameters
+     */
+    public Tolerated tolerates(GoodRoundChain chain, CrashClaim claim, Prover prover) {
+        LiveQuorum claimed = LiveQuorum.of(claim.bound(), system.parameters())
+                .orElseThrow(() -> new ProtocolException("tolerates at " + ProtocolException.place(claim.where())
+                        + ": \"" + claim.crashes() + "\" may name only n and the parameters of the algorithm"));
+        Premises premises = new Premises(system);
+        LiveSetRequirements demands = LiveSetRequirements.of(system, chain, runtime, premises, prover);
+        return new Tolerated(
+                chain.start().isEmpty() && demands.areMetWith(claimed, premises, prover),
+                CrashTolerance.of(system, chain, demands, bound -> demands.areMetWith(bound, premises, prover))
+                        .text(),
+                CrashTolerance.premises(system, chain));
+    }
+
     /** The settings for its prover: the seeds of these, with small budgets. */
     public static Settings limited(Settings settings) {
         return new Settings(settings.attempts(), SEARCH, settings.nMin(), settings.nCheck(), settings.nMax());
@@ -82,6 +110,8 @@ public final class LivenessCheck {
     public Findings examine(GoodRoundChain chain, int lastComposed, Prover prover, Counterexamples<?> real) {
         Premises premises = new Premises(system);
         LiveSetRequirements demands = LiveSetRequirements.of(system, chain, runtime, premises, prover);
+        CrashTolerance tolerance =
+                CrashTolerance.of(system, chain, demands, bound -> demands.areMetWith(bound, premises, prover));
         NavigableMap<Integer, EarlyClosingCheck> early = new TreeMap<>();
         NavigableMap<Integer, Integer> ruleOf = new TreeMap<>();
         for (int link = 0; link < chain.links().size(); link++) {
@@ -111,7 +141,7 @@ public final class LivenessCheck {
                 questions.add(ClosingQuestion.composed(together, ruleOf.headMap(end, true), real));
             }
         }
-        return new Findings(CrashTolerance.of(system, chain, demands), doubts(questions, prover));
+        return new Findings(tolerance, doubts(questions, prover));
     }
 
     /**
@@ -196,6 +226,7 @@ public final class LivenessCheck {
         return new LivenessRequirements(
                 chain.name(),
                 tolerance.crashes(),
+                tolerance.claimable(),
                 tolerance.conditions(),
                 chain.start().map(GuidedClaim::name),
                 tolerance.text(),
@@ -209,6 +240,7 @@ public final class LivenessCheck {
                 + cause.toString().lines().findFirst().orElse("");
         return new LivenessRequirements(
                 chain.name(),
+                Optional.empty(),
                 Optional.empty(),
                 List.of(),
                 chain.start().map(GuidedClaim::name),

@@ -55,7 +55,7 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
         Set<String> claims = new HashSet<>(Set.of(Obligations.DEFINEDNESS));
         account.entries(ClaimStatus.NOT_CHECKED).stream()
                 .filter(claim -> claim.kind() != ClaimStatusTable.Kind.REACHABLE)
-                .filter(claim -> claim.kind() != ClaimStatusTable.Kind.MAJORITY)
+                .filter(claim -> !claim.kind().needsVerifier())
                 .forEach(claim -> claims.add(claim.name()));
         try {
             SampledRuns.Stage stage =

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * What a verifier was made with.
  *
- * @param diagnoses whether it finds out of a refuted termination whether more good rounds would help
+ * @param help what it finds out about termination
  */
 public record VerificationSetup(
         Options options,
@@ -23,7 +23,7 @@ public record VerificationSetup(
         Optional<SecondSolver> second,
         InferenceMode inference,
         Optional<LemmaDirectory> lemmas,
-        boolean diagnoses) {
+        TerminationHelp help) {
     /** One that does not diagnose. */
     public VerificationSetup(
             Options options,
@@ -33,12 +33,28 @@ public record VerificationSetup(
             Optional<SecondSolver> second,
             InferenceMode inference,
             Optional<LemmaDirectory> lemmas) {
-        this(options, progress, reader, store, second, inference, lemmas, false);
+        this(options, progress, reader, store, second, inference, lemmas, TerminationHelp.NONE);
     }
 
     /** The setup for a verification within this one, of which the user sees only what it leads to. */
     public VerificationSetup silent() {
         return new VerificationSetup(options, Progress.none(), reader, store, second, inference, lemmas);
+    }
+
+    /** The same with this help. */
+    public VerificationSetup with(TerminationHelp other) {
+        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other);
+    }
+
+    /** The same with this store. */
+    public VerificationSetup with(ProofStore other) {
+        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help);
+    }
+
+    /** The setup for the proof of derived good rounds, whose specification has the inferred lemmas already. */
+    public VerificationSetup ofDerived() {
+        return new VerificationSetup(
+                options, Progress.none(), reader, store, Optional.empty(), inference, Optional.empty());
     }
 
     /** New threads for one verification, which the caller closes. */

@@ -59,7 +59,8 @@ public record StoredRun(Optional<String> itf) {
         }
     }
 
-    private static <P extends RoundProcess<?, ?>> Optional<Trace> replayed(
+    /** The run of a trace file; empty unless its execution passes through the states of the file. */
+    public static <P extends RoundProcess<?, ?>> Optional<Trace> replayed(
             String text, Function<Map<String, Integer>, Protocol<P>> instances) {
         try {
             ItfFile file = ItfFile.parse("a cached run", text);

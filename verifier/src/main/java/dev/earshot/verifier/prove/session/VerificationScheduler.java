@@ -7,6 +7,7 @@ import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,7 @@ public final class VerificationScheduler implements AutoCloseable {
     private final Workers.Told told;
     private final AttemptTrace attempts;
     private final List<Prover> provers = new ArrayList<>();
+    private final List<VerificationScheduler> trials = new CopyOnWriteArrayList<>();
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private final EffortMeter meter = new EffortMeter();
     private final OverruledProofs overruled = new OverruledProofs();
@@ -115,6 +117,12 @@ public final class VerificationScheduler implements AutoCloseable {
         return cancelledWithAll(new Prover(settings, meter::spend, attempts.at(stage)));
     }
 
+    /** The same, which also tells what it spends. */
+    @SuppressWarnings("exports")
+    public Prover prover(Settings settings, Attempt.Stage stage, LongConsumer spent) {
+        return cancelledWithAll(new Prover(settings, spent.andThen(meter::spend), attempts.at(stage)));
+    }
+
     /** The same, which is also cancelled once it has spent so many units in all. It is for one thread. */
     @SuppressWarnings("exports")
     public Prover prover(Settings settings, Attempt.Stage stage, long units) {
@@ -139,6 +147,23 @@ public final class VerificationScheduler implements AutoCloseable {
             return true;
         });
         return cancelledWithAll(prover);
+    }
+
+    /**
+     * A scheduler for a verification within this one, which the caller closes. It is cancelled with this one, and once its
+     * meter shows so many units. It has one thread, so that it always gets equally far.
+     */
+    public VerificationScheduler limitedTo(long units) {
+        VerificationScheduler trial = new VerificationScheduler(1, (finished, total, task) -> {});
+        trial.meter.whenReached(units, () -> {
+            trial.cancel();
+            return true;
+        });
+        trials.add(trial);
+        if (isCancelled()) {
+            trial.cancel();
+        }
+        return trial;
     }
 
     /** The effort of the proofs, of inference, and of the solver's searches for runs. */
@@ -166,6 +191,7 @@ public final class VerificationScheduler implements AutoCloseable {
     /** Makes running and later tasks end soon; callable from any thread. */
     public void cancel() {
         cancelled.set(true);
+        trials.forEach(VerificationScheduler::cancel);
         synchronized (provers) {
             provers.forEach(Prover::cancel);
         }

@@ -1,11 +1,11 @@
 package dev.earshot.verifier.verdict.account;
 
-import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.engine.loading.SpecificationLookup;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.UncheckedClaims;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -42,9 +42,16 @@ public final class ClaimMessages {
                 .map(it -> "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions");
     }
 
-    /** The line of a search on {@link Spec#decidesByMajority}, if that is claimed. */
-    public static Optional<String> uncheckedMajority(Spec<?> spec) {
-        return spec.majorityClaim().map(any -> "not checked: \"" + MajorityClaim.NAME + "\", which needs verify");
+    /** The line of a search on the claims that only the verifier checks, if there are any. */
+    public static Optional<String> leftToVerifier(Spec<?> spec) {
+        List<String> names = ClaimStatusTable.of(spec).entries().stream()
+                .filter(claim -> claim.kind().needsVerifier())
+                .map(claim -> '"' + claim.name() + '"')
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("not checked: " + String.join(" and ", names) + ", which "
+                        + (names.size() == 1 ? "needs" : "need") + " verify");
     }
 
     /** The claims with the rounds that they are limited to, as in {@code agreement, locked (after Vote)}. */

@@ -26,11 +26,18 @@ public final class ClaimStatusTable {
         REACHABLE,
         TERMINATION,
         /** {@link Spec#decidesByMajority}. */
-        MAJORITY;
+        MAJORITY,
+        /** {@link GoodPhases#tolerates}. */
+        TOLERANCE;
 
         /** Whether a state or a step of any run can refute it. */
         public boolean isSafety() {
-            return this != REACHABLE && this != TERMINATION && this != MAJORITY;
+            return this != REACHABLE && this != TERMINATION && !needsVerifier();
+        }
+
+        /** Whether only {@code verify} checks it. */
+        public boolean needsVerifier() {
+            return this == MAJORITY || this == TOLERANCE;
         }
 
         /** The name in reports, as in {@code invariant}. */
@@ -68,6 +75,7 @@ public final class ClaimStatusTable {
         ClaimStatusTable account = empty();
         spec.claims().forEach(claim -> account.add(claim.name(), kindOf(claim)));
         spec.terminations().forEach(account::addTermination);
+        spec.crashClaims().forEach(claim -> account.add(claim.name(), Kind.TOLERANCE));
         spec.majorityClaim().ifPresent(any -> account.add(MajorityClaim.NAME, Kind.MAJORITY));
         return account;
     }
@@ -110,10 +118,10 @@ public final class ClaimStatusTable {
         }
     }
 
-    /** Records for a command other than {@code verify} that it cannot decide {@link Spec#decidesByMajority}. */
-    public void leaveMajorityToVerifier() {
+    /** Records for a command other than {@code verify} which claims it cannot decide. */
+    public void leaveToVerifier() {
         entries().stream()
-                .filter(entry -> entry.kind() == Kind.MAJORITY)
+                .filter(entry -> entry.kind().needsVerifier())
                 .forEach(entry -> record(entry.name(), ClaimStatus.OUT_OF_SCOPE, "only verify checks it"));
     }
 
@@ -157,7 +165,7 @@ public final class ClaimStatusTable {
         needsClaims = false;
     }
 
-    /** The claims in the order stated, then the terminations, then the claim of a majority. */
+    /** The claims in the order stated, then the terminations and their crashes, then the claim of a majority. */
     public List<Entry> entries() {
         return List.copyOf(entries.values());
     }

@@ -19,7 +19,7 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.transition.RoundSystem;
-import dev.earshot.verifier.variation.Pasted;
+import dev.earshot.verifier.pipeline.pasting.Pasted;
 import dev.earshot.verifier.verdict.attempts.ConjectureFamily;
 import java.io.IOException;
 import java.util.ArrayList;

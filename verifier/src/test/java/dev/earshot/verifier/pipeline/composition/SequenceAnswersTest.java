@@ -14,7 +14,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.variation.Sweep;
 import dev.earshot.verifier.variation.Weakening;
 import java.util.List;
 import java.util.Map;
@@ -125,16 +124,14 @@ class SequenceAnswersTest {
                     (before, after) -> after.none(p -> p.second().decided(0)));
         });
 
-        assertThat(withNonEmpty(onlyFirst, "first hears")).isEqualTo(Sweep.Finding.PROVED);
-        assertThat(withNonEmpty(onlyFirst, "second hears")).isEqualTo(Sweep.Finding.REFUTED);
+        assertThat(needs(onlyFirst, "first hears")).containsExactly(List.of("non-empty"), List.of());
+        assertThat(needs(onlyFirst, "second hears")).containsExactly(List.of(), List.of("non-empty"));
     }
 
-    private static Sweep.Finding withNonEmpty(Protocol<?> protocol, String claim) {
-        return new Weakening<>(protocol, Set.of(claim), ToyBudget.verifier(10))
-                .all()
-                .get(0)
-                .weaker()
-                .get("non-empty")
-                .finding();
+    private static List<List<String>> needs(Protocol<Recounting> protocol, String claim) {
+        Protocol<Recounting> alone = protocol.withClaims(
+                spec -> spec.include(protocol.spec(), name -> name.equals(claim) || !name.endsWith(" hears")));
+        return new Weakening<>(alone, Set.of(claim), ToyBudget.verifier(10))
+                .all().rounds().stream().map(Weakening.RoundNeed::predicates).toList();
     }
 }

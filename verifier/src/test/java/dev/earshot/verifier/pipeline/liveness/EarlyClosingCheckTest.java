@@ -233,7 +233,7 @@ class EarlyClosingCheckTest {
     @Test
     void stored_findings_are_read_back() {
         Findings findings = new Findings(
-                new CrashTolerance(Optional.of("none"), List.of("coord(0) is live"), "a sentence"),
+                new CrashTolerance(Optional.of("none"), List.of("coord(0) is live"), Optional.empty(), "a sentence"),
                 List.of(
                         new SuspectRound(0, Optional.empty()),
                         new SuspectRound(1, Optional.of(new EarlyClosingExample(3, "a case")))));

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.variation;
+package dev.earshot.verifier.pipeline.pasting;
 
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.StandardJavaFileManager;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.variation;
+package dev.earshot.verifier.pipeline.pasting;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.net.URI;
@@ -22,6 +23,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,6 +49,7 @@ public final class Pasted implements AutoCloseable {
     private final String className;
     private final Path folder;
     private final Set<Class<?>> opened = new LinkedHashSet<>();
+    private final List<Class<?>> imports = new ArrayList<>();
 
     /** For inferred invariants. */
     public Pasted(Class<?> type) throws IOException {
@@ -72,6 +75,11 @@ public final class Pasted implements AutoCloseable {
                 .forEach(opened::add);
     }
 
+    /** Lets the statements name this class by its simple name. */
+    public void importing(Class<?> imported) {
+        imports.add(imported);
+    }
+
     /**
      * The copy of the algorithm, with the statements after those of its own that are kept.
      *
@@ -79,10 +87,12 @@ public final class Pasted implements AutoCloseable {
      */
     public Protocol<?> protocol(Map<String, Integer> parameters, Predicate<String> kept, List<String> statements)
             throws IOException {
+        // a class that stays as it is has the keys of the original in the cache
+        boolean isHidden = opened.stream().anyMatch(this::hidesSomething);
         for (Class<?> member : opened) {
             Path file = folder.resolve(ClassCopies.fileOf(member.getName()));
             Files.createDirectories(file.getParent());
-            Files.write(file, Access.opened(member));
+            Files.write(file, isHidden ? Access.opened(member) : Access.unchanged(member));
         }
         compile(Files.writeString(folder.resolve(className + ".java"), source(statements)));
         String name = type.getPackageName().isEmpty() ? className : type.getPackageName() + "." + className;
@@ -93,6 +103,16 @@ public final class Pasted implements AutoCloseable {
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(name + " was compiled and cannot be loaded", e);
         }
+    }
+
+    private boolean hidesSomething(Class<?> member) {
+        return !member.getPackageName().equals(type.getPackageName())
+                || Modifier.isPrivate(member.getModifiers())
+                || Stream.of(member.getDeclaredFields())
+                        .anyMatch(field -> !member.isRecord()
+                                && !field.isSynthetic()
+                                && !Modifier.isStatic(field.getModifiers())
+                                && Modifier.isPrivate(field.getModifiers()));
     }
 
     @SuppressWarnings("unchecked")
@@ -116,6 +136,7 @@ public final class Pasted implements AutoCloseable {
         String process = "<" + StateAccessPaths.name(type, type) + used + ">";
         // the head shares the first line, so that reports count the lines of what is printed
         return (type.getPackageName().isEmpty() ? "" : "package " + type.getPackageName() + "; ")
+                + imports.stream().map(it -> "import " + it.getName() + "; ").collect(Collectors.joining())
                 + "public final class " + className + declared + " implements " + Specification.class.getName()
                 + process
                 + " { public void specify(" + Spec.class.getName() + process + " spec) { "

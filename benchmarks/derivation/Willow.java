@@ -1,0 +1,117 @@
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.CoordinatedProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import java.util.List;
+
+/** LastVoting with locks: a process that has adopted a proposal accepts later ones if they carry the same value. */
+public final class Willow extends CoordinatedProcess<Integer, Integer> {
+    record Stamped(Integer x, int ts) {}
+
+    record Ack() {}
+
+    Integer x;
+    int ts;
+    Integer vote;
+    boolean commit;
+    boolean ready;
+
+    @Override
+    protected void init(Integer input) {
+        x = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Collect(), new Propose(), new Acknowledge(), new Decide());
+    }
+
+    final class Collect extends ToCoordinator<Stamped> {
+        @Override
+        public void send(Outbox<Stamped> out) {
+            out.send(coord(), new Stamped(x, ts));
+        }
+
+        @Override
+        public void update(Mailbox<Stamped> in) {
+            if (id() == coord() && in.isMajority()) {
+                vote = in.maxBy(Stamped::ts).x();
+                commit = true;
+            }
+        }
+    }
+
+    final class Propose extends FromCoordinator<Integer> {
+        @Override
+        public void send(Outbox<Integer> out) {
+            if (id() == coord() && commit) {
+                out.broadcast(vote);
+            }
+        }
+
+        @Override
+        public void update(Mailbox<Integer> in) {
+            if (in.has(coord()) && (ts == 0 || x.equals(in.from(coord())))) {
+                x = in.from(coord());
+                ts = phase() + 1;
+            }
+        }
+    }
+
+    final class Acknowledge extends ToCoordinator<Ack> {
+        @Override
+        public void send(Outbox<Ack> out) {
+            if (ts == phase() + 1) {
+                out.send(coord(), new Ack());
+            }
+        }
+
+        @Override
+        public void update(Mailbox<Ack> in) {
+            if (id() == coord() && in.isMajority()) {
+                ready = true;
+            }
+        }
+    }
+
+    final class Decide extends FromCoordinator<Integer> {
+        @Override
+        public void send(Outbox<Integer> out) {
+            if (id() == coord() && ready) {
+                out.broadcast(vote);
+            }
+        }
+
+        @Override
+        public void update(Mailbox<Integer> in) {
+            if (in.has(coord())) {
+                decide(in.from(coord()));
+            }
+            commit = false;
+            ready = false;
+        }
+    }
+
+    static final class Claims implements Specification<Willow> {
+        @Override
+        public void specify(Spec<Willow> spec) {
+            spec.invariant(
+                    "a decision is locked",
+                    g -> g.forAll(p -> !p.decided()
+                            || 2 * g.count(q -> g.forAll(r -> r.ts < q.ts || r.x.equals(p.decision()))) > g.n()))
+                    .after(Willow.Decide.class);
+            spec.invariant(
+                    "timestamps are of earlier phases",
+                    g -> g.forAll(p -> p.ts <= g.phase()))
+                    .after(Willow.Decide.class);
+            spec.invariant(
+                    "a phase starts afresh",
+                    g -> g.none(p -> p.commit || p.ready))
+                    .after(Willow.Decide.class);
+            Consensus.claim(spec, p -> p.x);
+        }
+    }
+}

@@ -1,0 +1,6 @@
+package dev.earshot.verifier.explore.derivation;
+
+import java.util.Map;
+
+/** A number of processes, with values of the parameters that the constraints allow for it. */
+record GroupSize(int n, Map<String, Integer> parameters) {}

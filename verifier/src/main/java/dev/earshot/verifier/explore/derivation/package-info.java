@@ -1,0 +1,5 @@
+/** Searches small groups for the weakest good rounds that lead to a goal. It proves nothing. */
+@NullMarked
+package dev.earshot.verifier.explore.derivation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,210 @@
+package dev.earshot.verifier.pipeline.derivation;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.LivenessRequirements;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.explore.derivation.CounterFacts;
+import dev.earshot.verifier.explore.derivation.GoodRoundDerivation;
+import dev.earshot.verifier.explore.derivation.RoundCondition;
+import dev.earshot.verifier.explore.question.BareTermination;
+import dev.earshot.verifier.explore.termination.SmallGroups;
+import dev.earshot.verifier.explore.termination.StableFindings;
+import dev.earshot.verifier.explore.termination.TerminationWording;
+import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.verdict.DerivedRounds;
+import dev.earshot.verifier.verdict.TerminationAnswers;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Answers when an algorithm reaches a goal. It searches the weakest good rounds in small groups, and has them proved for all
+ * n. A run of the prover against them goes back into the search. Where no good rounds suffice, or they need all processes,
+ * it searches a stable network for a run that blocks.
+ *
+ * @param <P> the processes
+ */
+public final class DerivedTermination<P extends RoundProcess<?, ?>> {
+    /** Rounds that are refuted so often are taken to grow with n or with a parameter. */
+    private static final int MOST_PROOFS = 3;
+
+    /** The units for a proof. One that fails then costs about two cold proofs of LastVoting. */
+    private static final long EFFORT = 48_000_000;
+
+    /**
+     * How many times the states of a diagnosis three processes get. That covers all runs of LastVoting with a lock, which
+     * blocks only after four bad phases.
+     */
+    private static final int DEPTH = 3;
+
+    private final ObligationContext<P> context;
+    private final BareTermination<P> termination;
+    private final String claim;
+    private final ClaimProver prover;
+    private final TerminationWording wording;
+
+    private DerivedTermination(
+            ObligationContext<P> context, BareTermination<P> termination, String claim, ClaimProver prover) {
+        this.context = context;
+        this.termination = termination;
+        this.claim = claim;
+        this.prover = prover;
+        this.wording = new TerminationWording(termination.phases());
+    }
+
+    /** When all decide, for an algorithm that claims no termination. Its invariants must be proved. */
+    public static <P extends RoundProcess<?, ?>> TerminationAnswers ofDeciding(
+            ObligationContext<P> context, ClaimProver prover) {
+        return new DerivedTermination<>(
+                        context, BareTermination.ofDeciding(context.protocol), TerminationDiagnosis.UNCLAIMED, prover)
+                .stored();
+    }
+
+    /** When the goal of a stated termination is reached, whatever its conditions are. */
+    public static <P extends RoundProcess<?, ?>> TerminationAnswers of(
+            ObligationContext<P> context, GoodPhases<P> stated, ClaimProver prover) {
+        return new DerivedTermination<>(context, BareTermination.of(context.protocol, stated), stated.name(), prover)
+                .stored();
+    }
+
+    private TerminationAnswers stored() {
+        return StoredAnswers.of(
+                context.results.of(
+                        StoredAnswers.class,
+                        () -> List.of(
+                                context.code.ofAll(),
+                                context.system,
+                                claim,
+                                context.inference,
+                                context.options.withThreads(1).toString())),
+                context.instances.loader()::load,
+                this::searched);
+    }
+
+    private TerminationAnswers searched() {
+        if (context.protocol.isAltered()) {
+            return answer(
+                    wording.notDerived(List.of("messages may be altered, and no derived condition speaks of that")));
+        }
+        try {
+            Instances<P> instances = Instances.of(termination.protocol());
+            return searched(new GoodRoundDerivation<>(
+                    termination,
+                    context.system,
+                    instances::among,
+                    n -> SmallGroups.options(
+                            n, (n <= 3 ? DEPTH : 1) * context.options.states(), 1, context.scheduler::isCancelled)));
+        } catch (ProtocolException | IllegalArgumentException e) {
+            return answer(wording.notDerived(List.of(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private TerminationAnswers searched(GoodRoundDerivation<P> search) {
+        String why = GoodRoundDerivation.MOST_PHASES
+                + " phases in which all hear all do not suffice with every choice of coordinators";
+        for (int proofs = 0; proofs < MOST_PROOFS && !context.scheduler.isCancelled(); proofs++) {
+            Optional<List<RoundCondition>> rounds = search.weakest();
+            if (rounds.isEmpty()) {
+                break;
+            }
+            List<List<String>> conditions =
+                    rounds.get().stream().map(search.text()::java).toList();
+            DerivedClaim candidate = new DerivedClaim(termination, conditions, CounterFacts.NONE);
+            ClaimProver.Result result = verified(candidate, EFFORT);
+            if (!result.verdict().isGood() && !(result.verdict() instanceof Verdict.Refuted)) {
+                for (CounterFacts facts : search.counters(rounds.get()).stream().toList()) {
+                    DerivedClaim guided = new DerivedClaim(termination, conditions, facts);
+                    ClaimProver.Result again = verified(guided, EFFORT / 4);
+                    if (again.verdict().isGood()) {
+                        return answer(search, rounds.get(), guided, again);
+                    }
+                }
+            }
+            if (result.verdict() instanceof Verdict.Vacuous) {
+                why = "the good rounds that suffice in small groups cannot be met in others";
+                break;
+            }
+            if (!(result.verdict() instanceof Verdict.Refuted refuted)) {
+                return answer(search, rounds.get(), candidate, result);
+            }
+            search.refute(rounds.get(), refuted.trace().schedule());
+            why = "the good rounds that suffice in the searched groups are refuted for n="
+                    + refuted.trace().schedule().n()
+                    + "; no fixed number of rounds may suffice for all n and parameters";
+        }
+        return search.searchedSizes().isEmpty()
+                ? answer(wording.notDerived(List.of(search.whyNotSearched())))
+                : answer(wording.withoutGoodRounds(search.stable(true), why));
+    }
+
+    /** @param units for the usual options, with whose effort they grow */
+    private ClaimProver.Result verified(DerivedClaim candidate, long units) {
+        long allowed = units * context.options.runningInAll() / Options.usual().runningInAll();
+        return candidate.verify(context.lemmas.withoutSteps().statements(), allowed, prover);
+    }
+
+    private TerminationAnswers answer(TerminationDiagnosis diagnosis) {
+        return TerminationAnswers.of(diagnosis.about(claim));
+    }
+
+    private TerminationAnswers answer(
+            GoodRoundDerivation<P> search,
+            List<RoundCondition> rounds,
+            DerivedClaim candidate,
+            ClaimProver.Result result) {
+        List<String> remarks = new ArrayList<>();
+        result.needs().ifPresent(needs -> needs.remarksBelowClaim().forEach(it -> remarks.add("progress: " + it)));
+        TerminationAnswers blocking = TerminationAnswers.NONE;
+        // a condition sees one round, and so cannot ask for the same live processes in several
+        boolean needsAll = search.needsAll(rounds);
+        boolean isProved = result.verdict() instanceof Verdict.Proved;
+        if (needsAll || !isProved) {
+            StableFindings stable = search.stable(!isProved);
+            if (stable.blocksWithoutCrash()) {
+                return answer(wording.blocksUnclaimed(stable));
+            }
+            wording.ofSurvivedCrashes(stable).filter(any -> needsAll).ifPresent(remarks::add);
+            blocking = stable.blocks() ? answer(wording.blocksUnclaimed(stable)) : blocking;
+        }
+        RoundOrder order = context.protocol.roundOrder();
+        DerivedRounds derived = new DerivedRounds(
+                claim,
+                headline(search, result.verdict()),
+                isProved,
+                IntStream.range(0, rounds.size())
+                        .mapToObj(round -> new DerivedRounds.GoodRound(
+                                context.protocol.roundName(order.inPhases(round)),
+                                search.text().words(rounds.get(round))))
+                        .toList(),
+                result.needs().flatMap(LivenessRequirements::crashes),
+                remarks,
+                candidate.java(result.needs().flatMap(LivenessRequirements::claimable)),
+                search.weakenings(rounds));
+        return blocking.and(new TerminationAnswers(List.of(), List.of(derived)));
+    }
+
+    private String headline(GoodRoundDerivation<P> search, Verdict verdict) {
+        String rounds = " in these good rounds"
+                + termination
+                        .phases()
+                        .start()
+                        .map(start -> " from \"" + start.name() + '"')
+                        .orElse("");
+        String goal = '"' + termination.goal().reached() + '"';
+        if (verdict instanceof Verdict.Proved proved) {
+            return (termination.isOfDeciding() ? "decides" : "reaches " + goal) + rounds + "; proved for "
+                    + proved.reach();
+        }
+        return (termination.isOfDeciding() ? "may decide" : "may reach " + goal) + rounds
+                + "; not proved, but no run against them was found for "
+                + search.searchedSizes().stream().map(String::valueOf).collect(Collectors.joining(", ", "n=", ""));
+    }
+}
