@@ -289,6 +289,7 @@ class ClaimPlacementsTest {
         return StillSource.sample(folder, "own.Still", "--classpath", "classes");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("uncheckedClaims")
     void a_claim_that_is_not_stated_is_refused_until_it_is_left_out_as_the_error_says(Variant variant)

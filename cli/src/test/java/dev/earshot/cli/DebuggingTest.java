@@ -65,6 +65,7 @@ class DebuggingTest {
         return written;
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -81,6 +81,7 @@ class EveryAlgorithmTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void each_algorithm_is_proved_or_named_with_what_must_fail() throws Exception {
         String source = Files.readString(Repository.root().resolve("maven/distribution/src/neighbours/Stubborn.java"));

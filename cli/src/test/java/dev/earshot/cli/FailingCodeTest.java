@@ -158,7 +158,7 @@ class FailingCodeTest {
         assertThat(ran.exit()).as(ran.both()).isZero();
     }
 
-    @Tag("medium")
+    @Tag("slow")
     @Test
     void an_error_or_endless_recursion_is_the_fault_of_the_protocol() {
         SoftAssertions softly = new SoftAssertions();

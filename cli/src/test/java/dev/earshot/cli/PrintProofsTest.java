@@ -105,6 +105,7 @@ class PrintProofsTest {
                 .toArray(String[]::new);
     }
 
+    @Tag("slow")
     @Test
     void the_usual_ways_to_print_and_log_are_proved() throws IOException {
         Ran ran = Ran.in(folder, command(HARMLESS));

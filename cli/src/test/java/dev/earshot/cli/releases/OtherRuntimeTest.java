@@ -94,6 +94,7 @@ class OtherRuntimeTest {
         assertThat(studyFiles()).hasSizeGreaterThan(30);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("firstShards")
     void shards_merge_to_their_rows_and_figures_without_their_delay_files(Path first) throws Exception {

@@ -53,7 +53,7 @@ class WorstScheduleTest {
                 .forEach(i -> check(names().get(i), 4, 40, 10_000, "limit: 120s"));
     }
 
-    @Tag("medium")
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void a_few_schedules_stall_no_algorithm(String name) {
