@@ -16,19 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <P> the process
  */
 public final class ProcessHost<P extends RoundProcess<?, ?>> {
-    /** Whether a round has an {@code enough} of its author. Earshot's own only count, and need no copies. */
-    private static final ClassValue<Boolean> READS_MESSAGES = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> round) {
-            try {
-                Class<?> owner = round.getMethod("enough", Mailbox.class).getDeclaringClass();
-                return owner != Round.class && owner.getEnclosingClass() != CoordinatedProcess.class;
-            } catch (NoSuchMethodException e) {
-                throw new LinkageError("every round has enough", e);
-            }
-        }
-    };
-
     final P process;
     final Round<Object>[] rounds;
     final RoundOrder order;
@@ -181,7 +168,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             return joint.running().enough(in);
         }
         Round<Object> round = rounds[index];
-        if (boundary != null && READS_MESSAGES.get(round.getClass())) {
+        // Earshot's own only count, and need no copies
+        if (boundary != null && Awaiting.of(round.getClass()) == Awaiting.UNKNOWN) {
             return round.enough(in.copied(boundary, process));
         }
         return switch (index) {

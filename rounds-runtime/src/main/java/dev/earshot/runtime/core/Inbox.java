@@ -15,6 +15,8 @@ final class Inbox {
     private BitSet silent;
 
     private int silentCount;
+    /** How many of those have said so in a quick round. */
+    private int silences;
 
     Inbox(int n) {
         this.messages = new Incoming<>(n);
@@ -25,7 +27,7 @@ final class Inbox {
         if (silentCount > 0 && silent.get(from)) {
             return false;
         }
-        if (payload != NullMessage.SENT) {
+        if (!(payload instanceof NullMessage)) {
             return messages.put(from, payload);
         }
         if (messages.has(from)) {
@@ -36,6 +38,7 @@ final class Inbox {
         }
         silent.set(from);
         silentCount++;
+        silences += payload == NullMessage.SILENCE ? 1 : 0;
         return true;
     }
 
@@ -59,6 +62,16 @@ final class Inbox {
         return messages.size() + silentCount;
     }
 
+    /** Whether some process has said that it sends nothing. */
+    boolean hasSilence() {
+        return silentCount > 0;
+    }
+
+    /** Whether nothing has come but {@link NullMessage#SILENCE}. */
+    boolean isIdle() {
+        return size() == silences;
+    }
+
     PidSet heard() {
         return silentCount == 0 ? messages.heard() : messages.heard().or(PidSet.ofWords(silent.toLongArray()));
     }
@@ -68,6 +81,7 @@ final class Inbox {
         if (silentCount > 0) {
             silent.clear();
             silentCount = 0;
+            silences = 0;
         }
     }
 }

@@ -24,6 +24,8 @@ final class Outbound {
     private Outgoing<Object> out;
     private int round = -1;
     private int receiver = NOTHING_SENT;
+    /** Those that get {@link NullMessage#SILENCE} in the current round, unless all are told in any case. */
+    private PidSet toldOfSilence = PidSet.empty();
 
     /**
      * Of process {@code self}.
@@ -115,6 +117,11 @@ final class Outbound {
         return out;
     }
 
+    /** The outbox of the round is filled, and these processes are to be told that it has nothing for them. */
+    void saySilenceTo(PidSet receivers) {
+        toldOfSilence = receivers;
+    }
+
     /** Whether something was, or could have been, sent in the round, which is the current one. */
     boolean has(int current) {
         return round == current;
@@ -144,7 +151,7 @@ final class Outbound {
     /** Whether some process hears nothing of the current round. */
     boolean omitsSome() {
         for (int q = 0; !announces && !out.isBroadcast() && q < n; q++) {
-            if (out.to(q) == null) {
+            if (to(q) == null) {
                 return true;
             }
         }
@@ -177,16 +184,22 @@ final class Outbound {
                 }
             }
         }
+        for (int q = 0; !announces && q < toldOfSilence.bound(); q++) {
+            if (q != self && toldOfSilence.contains(q)) {
+                effects.send(q, round, progress, NullMessage.SILENCE);
+            }
+        }
     }
 
     /** What the process hears of itself in the current round; null if that is not told. */
     Object own() {
-        return sent(out, self);
+        return to(self);
     }
 
     /** What the current round has for a process; null if it is told nothing. */
     Object to(int process) {
-        return sent(out, process);
+        Object payload = sent(out, process);
+        return payload == null && toldOfSilence.contains(process) ? NullMessage.SILENCE : payload;
     }
 
     private Object sent(Outgoing<Object> messages, int to) {

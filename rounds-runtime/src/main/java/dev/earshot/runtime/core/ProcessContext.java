@@ -72,6 +72,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Script script;
 
     final Sufficiency<P> sufficiency;
+    final Silence silence;
     final SuspicionPolicy suspicion;
     /** Null unless the rule {@code sideline} is on. */
     Sidelining sidelining;
@@ -125,6 +126,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.memory = blocks != null && regime.has(RuntimeRule.MEMORY) ? new NetworkMemory() : null;
         this.hasFlowControl = regime.hasFlowControl(policy);
         this.mayProbePolicy = timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
+        this.silence = new Silence(this);
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new SuspicionPolicy(this);
         this.sidelining = SidelinedMembers.isOnIn(this) ? newSidelining() : null;
@@ -327,6 +329,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      */
     public int statesToKeep() {
         return enforced == null ? 1 : policy.repeat();
+    }
+
+    /** Whether this process accepts such a message of a round. Silence is true whichever rules its receiver has. */
+    boolean expects(NullMessage message) {
+        return message == NullMessage.SILENCE || enforced != null || blocks != null || regime.announcesAlways();
     }
 
     /** Whether the process has no majority left if it suspects these others. */

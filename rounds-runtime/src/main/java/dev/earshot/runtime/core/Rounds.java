@@ -191,8 +191,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Whether a message with this content can be one of the round. */
     boolean accepts(int round, Object payload) {
-        if (payload == NullMessage.SENT) {
-            return round >= 0 && (waits() || context.blocks != null || context.regime.announcesAlways());
+        if (payload instanceof NullMessage nothing) {
+            return round >= 0 && context.expects(nothing);
         }
         return round >= 0 && context.types.accepts(round == current ? kind : order.place(round), payload);
     }
@@ -701,6 +701,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         Outgoing<Object> out = outbound.next(round);
         running = SEND;
         host.send(out);
+        running = ENOUGH;
+        outbound.saySilenceTo(context.silence.owedBy(host, kind, out));
         running = NONE;
         Object own = outbound.own();
         if (own != null && (context.script == null || context.script.hearsItself(round))) {
@@ -785,7 +787,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         running = ENOUGH;
         boolean allowed = context.sufficiency.isAllowed(host, inbox) && (pace == null || pace.mayLeave(current));
-        boolean enough = allowed && !isTimed() && context.sufficiency.isEnough(host, inbox);
+        boolean enough = allowed && !isTimed() && context.sufficiency.endsQuickRound(host, kind, inbox);
         running = NONE;
         if (enough) {
             return context.synchroniser == null || pacing.closes(true) ? Cause.ENOUGH : null;

@@ -16,6 +16,7 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
     private final int self;
     private final Coordinators coordinators;
     private final Script script;
+    private final Silence silence;
 
     Sufficiency(ProcessContext<P> context) {
         this.enforced = context.enforced;
@@ -25,11 +26,17 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
         this.self = context.self.index();
         this.coordinators = context.coordinators;
         this.script = context.script;
+        this.silence = context.silence;
     }
 
     /** Whether it may close at all, for whatever reason. */
     boolean isAllowed(ProcessHost<P> host, Inbox inbox) {
         return enforced == null || enforced.holds(host.process(), inbox.size());
+    }
+
+    /** The same as {@link #isEnough}, or else whether the missing messages are known not to exist. */
+    boolean endsQuickRound(ProcessHost<P> host, int place, Inbox inbox) {
+        return isEnough(host, inbox) || silence.completes(host, place, inbox);
     }
 
     /** Whether there is no use in waiting for more. */

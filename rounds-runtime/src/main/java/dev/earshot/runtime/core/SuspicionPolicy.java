@@ -58,7 +58,7 @@ final class SuspicionPolicy {
      * in each round, and would make a live coordinator catch up before it has its quorum.
      */
     boolean isIdle(PidSet suspected, Inbox inbox, Outbound outbound) {
-        return inbox.size() == 0 && outbound.isOnlyFor(suspected);
+        return inbox.isIdle() && outbound.isOnlyFor(suspected);
     }
 
     /** Whether each other process is suspected or has its result. */

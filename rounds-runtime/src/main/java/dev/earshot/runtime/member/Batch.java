@@ -1,5 +1,6 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
@@ -124,6 +125,19 @@ public final class Batch {
             }
         }
         cut(kept);
+    }
+
+    /**
+     * Rewrites it for a member that does not know silence. That member only learns in which round the sender is, and waits as
+     * it always did.
+     */
+    public void replaceSilenceByPresence() {
+        for (int i = 0; i < size; i++) {
+            if (payloads[i] == NullMessage.SILENCE) {
+                kinds[i] = (byte) (kinds[i] - ROUND + PRESENT);
+                payloads[i] = null;
+            }
+        }
     }
 
     /** Whether it was sent only for the sake of its report. Flow control is then to act as if it had not been sent. */

@@ -26,6 +26,9 @@ public final class BatchCodec {
     /** The form of frames with signals, and the tag of a signal in them. */
     private static final int SIGNALS = 2;
 
+    /** The form of frames with silence, and the tag of silence in them. They may hold signals too. */
+    private static final int SILENCE = 3;
+
     private static final Codec<PidSet> PROCESSES = Codec.of(PidSet.class);
 
     private final MessageCodec messages;
@@ -42,7 +45,7 @@ public final class BatchCodec {
         out.writeByte(FORM);
         out.writeNumber(batch.size);
         long last = 0;
-        boolean hasSignal = false;
+        int form = FORM;
         for (int i = 0; i < batch.size; i++) {
             byte kind = batch.kinds[i];
             out.writeByte(kind);
@@ -54,9 +57,12 @@ public final class BatchCodec {
             if (kind == Batch.TOLD) {
                 messages.writeOutput(batch.payloads[i], out);
             } else if (batch.payloads[i] instanceof SynchroniserSignal signal) {
-                hasSignal = true;
+                form = Math.max(form, SIGNALS);
                 out.writeByte(SIGNALS);
                 out.writeNumber(signal.value());
+            } else if (batch.payloads[i] == NullMessage.SILENCE) {
+                form = SILENCE;
+                out.writeByte(SILENCE);
             } else if (kind < Batch.PRESENT) {
                 boolean nothing = batch.payloads[i] == NullMessage.SENT;
                 out.writeByte(nothing ? 0 : 1);
@@ -66,9 +72,7 @@ public final class BatchCodec {
             }
         }
         byte[] frame = out.take();
-        if (hasSignal) {
-            frame[0] = SIGNALS;
-        }
+        frame[0] = (byte) form;
         return frame;
     }
 
@@ -80,7 +84,7 @@ public final class BatchCodec {
     public Batch read(byte[] frame) {
         ByteReader in = new ByteReader(frame);
         int form = in.readByte();
-        if (form != FORM && form != SIGNALS) {
+        if (form < FORM || form > SILENCE) {
             throw new MalformedException("it is not a frame of this form, " + FORM);
         }
         int size = in.readLength();
@@ -97,6 +101,7 @@ public final class BatchCodec {
                 payload = switch (in.readChoice(form)) {
                     case 0 -> NullMessage.SENT;
                     case SIGNALS -> new SynchroniserSignal(in.readNumber());
+                    case SILENCE -> NullMessage.SILENCE;
                     default -> messages.read(round, in);
                 };
             }

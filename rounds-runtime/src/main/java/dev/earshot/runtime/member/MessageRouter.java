@@ -100,7 +100,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     }
 
     private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
-        Object arriving = sent == NullMessage.SENT || sent instanceof SynchroniserSignal
+        Object arriving = sent instanceof NullMessage || sent instanceof SynchroniserSignal
                 ? sent
                 : environment.arriving(from, round, sent);
         if (arriving != sent && it.instance.observer() != null) {

@@ -50,6 +50,9 @@ final class FrameOutbox {
             dropped++;
             return true;
         }
+        if (part instanceof Frame.Messages messages && !links.readsSilence(to)) {
+            messages.batch().replaceSilenceByPresence();
+        }
         ByteWriter out = bodies[to];
         int before = out.size();
         String obstacle;

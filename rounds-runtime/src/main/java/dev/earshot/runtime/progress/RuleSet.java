@@ -33,7 +33,7 @@ public record RuleSet(String row, int switches) {
             new RuleSet("0.8", bits(TELLING, QUIET, FALLBACK, EARLY_TELLING, MAJORITY_PACE, MEMORY, FLOW_CONTROL));
 
     /** The rules of release 0.10.0. */
-    public static final RuleSet RELEASE_0_10 = RELEASE_0_8.named("default@0.10").with(SIDELINE);
+    public static final RuleSet RELEASE_0_10 = RELEASE_0_8.named("default@0.10").with(SIDELINE, RuntimeRule.SILENCE);
 
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = new RuleSet("plain", 0);

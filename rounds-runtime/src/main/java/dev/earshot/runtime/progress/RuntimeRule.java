@@ -19,7 +19,9 @@ public enum RuntimeRule {
     /** Timeouts outlast the measured round trips, and instances are parked in an outage or an overload. */
     FLOW_CONTROL,
     /** With flow control, and in consensus on inputs: instances do without a member that half the group finds late. */
-    SIDELINE;
+    SIDELINE,
+    /** In an algorithm that claims agreement: a process says that it sends nothing, if an inherited {@code enough} waits for it. */
+    SILENCE;
 
     /** What it is called in options and files, such as {@code early-telling}. */
     public String word() {

@@ -55,6 +55,8 @@ public final class PeerAdmission {
 
         Token given = Token.NONE;
         Token taken = Token.NONE;
+        /** The highest version of the wire in the start that has offered that token. */
+        int version;
         /** Whether the other has accepted this incarnation, and this start. */
         boolean accepted;
 
@@ -227,6 +229,11 @@ public final class PeerAdmission {
         return links[process].accepted;
     }
 
+    /** Whether the process can read silence. A member of 0.9.0 would drop the whole frame. */
+    public boolean readsSilence(int process) {
+        return links[process].version >= Wire.WITH_SILENCE;
+    }
+
     /** The token that frames for the process must carry. */
     public Token token(int to) {
         return links[to].taken;
@@ -307,6 +314,7 @@ public final class PeerAdmission {
         }
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();
+        link.version = trailer.version();
         if (remembered.id() != lineage.current().id()) {
             // the other waits for the confirmation
             link.helloDue = true;

@@ -28,8 +28,14 @@ import java.util.function.Consumer;
 public final class Wire {
     /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
-    /** The version that this release speaks. A later release falls back to it, and an earlier one is refused. */
-    public static final int LATEST = 5;
+    /** The highest version that this release speaks. A later release falls back to it. */
+    public static final int LATEST = 6;
+
+    /** The version that has brought silence. */
+    static final int WITH_SILENCE = 6;
+
+    /** The version of 0.9.0. A member that speaks only an earlier one is refused. */
+    private static final int EARLIEST = 5;
     /** No header of a frame has more bytes. */
     public static final int LARGEST_HEADER = 46;
     /** Instances are numbered from 1 to this. */
@@ -101,10 +107,10 @@ public final class Wire {
 
     /** Why a member that speaks at most this version is refused, and what to do; empty if it is not. */
     public static Optional<String> refusalOf(int version) {
-        return version >= LATEST
+        return version >= EARLIEST
                 ? Optional.empty()
                 : Optional.of("it runs a release before 0.9.0, which speaks version " + version
-                        + " of the wire, and this Earshot needs version " + LATEST
+                        + " of the wire, and this Earshot needs version " + EARLIEST
                         + "; upgrade all members to 0.9.0 first");
     }
 
