@@ -14,6 +14,9 @@ public sealed interface LogMessage {
     /** What the protocol sends in a round of a slot. */
     record RoundMessage(long slot, int round, Object payload) implements OfSlot {}
 
+    /** The protocol sends the addressee nothing in this round of a slot. */
+    record Silence(long slot, int round) implements OfSlot {}
+
     /** The input with which to begin a slot, for protocols that need all processes to have one. */
     record Offer(long slot, LogBatch input) implements OfSlot {}
 

@@ -66,6 +66,20 @@ final class FrameFormat {
         boolean unused = to.test(out);
     }
 
+    /** The frame for a member that does not know silence, and would close the connection. */
+    static LogFrame withoutSilence(LogFrame frame) {
+        List<LogPacket> packets =
+                frame.packets().stream().map(FrameFormat::withoutSilence).toList();
+        return new LogFrame(frame.disk(), frame.boot(), frame.hears(), packets, frame.millis(), frame.stamp());
+    }
+
+    private static LogPacket withoutSilence(LogPacket it) {
+        List<LogMessage> messages = it.messages().stream()
+                .filter(message -> !(message instanceof LogMessage.Silence))
+                .toList();
+        return new LogPacket(it.log(), it.lineage(), it.commit(), it.index(), it.touched(), it.floor(), messages);
+    }
+
     private static ByteBuf begin(LogFrame frame, int bytes) {
         RollbackStamp stamp = frame.stamp();
         ByteBuf out = EnvelopeFormat.begin(EnvelopeFormat.FRAME, bytes);
@@ -155,6 +169,8 @@ final class FrameFormat {
         } else if (message instanceof LogMessage.Piece piece) {
             out.writeByte(16).writeLong(piece.slot()).writeLong(piece.size()).writeInt(piece.checksum());
             EnvelopeFormat.write(piece.bytes(), out.writeLong(piece.offset()));
+        } else if (message instanceof LogMessage.Silence silence) {
+            out.writeByte(19).writeLong(silence.slot()).writeInt(silence.round());
         } else if (message instanceof LogMessage.Digest digest) {
             out.writeByte(17).writeLong(digest.slot()).writeLong(digest.digest());
         } else {
@@ -227,6 +243,7 @@ final class FrameFormat {
             case 16 -> piece(in);
             case 17 -> new LogMessage.Digest(EnvelopeFormat.natural(in), in.getLong());
             case 18 -> new LogMessage.NotFounded(in.getLong(), in.getLong());
+            case 19 -> new LogMessage.Silence(EnvelopeFormat.natural(in), round(in));
             default -> throw new MalformedException("a message is of an unknown kind");
         };
     }

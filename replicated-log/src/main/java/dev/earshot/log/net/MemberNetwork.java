@@ -166,7 +166,7 @@ public final class MemberNetwork {
         if (!peer.located) {
             peer.moveTo(other.address());
         }
-        return new Link(peer, connection);
+        return new Link(peer, connection, other.readsSilence());
     }
 
     private RemoteClientHandler client(FramedTcpConnection connection, ConnectionHello client) {
@@ -225,7 +225,7 @@ public final class MemberNetwork {
         if (link == null || !link.connection.isOpen()) {
             peer.dial();
         } else if (link.connection.hasRoom()) {
-            format.write(frame, link::send);
+            format.write(link.readsSilence ? frame : FrameFormat.withoutSilence(frame), link::send);
         }
     }
 
@@ -307,9 +307,11 @@ public final class MemberNetwork {
     private final class Link implements FramedTcpConnection.Receiver {
         final Peer peer;
         final FramedTcpConnection connection;
+        final boolean readsSilence;
         private final boolean follows;
 
-        Link(Peer peer, FramedTcpConnection connection) {
+        Link(Peer peer, FramedTcpConnection connection, boolean readsSilence) {
+            this.readsSilence = readsSilence;
             this.peer = peer;
             this.connection = connection;
             this.follows = peer.name.compareTo(self.name()) < 0;

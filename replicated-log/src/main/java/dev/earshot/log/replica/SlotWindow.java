@@ -204,7 +204,7 @@ final class SlotWindow {
             return;
         }
         SlotInstance process = resumed(open);
-        if (process == null && message instanceof LogMessage.RoundMessage && host.protocol.needsOffers()) {
+        if (process == null && !beginsSlot(message)) {
             keep(open, new Early(from, disk, message));
             return;
         }
@@ -225,6 +225,12 @@ final class SlotWindow {
                     + Math.floorMod(host.ports.random(), host.settings.timeout() / 2);
         }
         deliverEarly(open);
+    }
+
+    private boolean beginsSlot(LogMessage.OfSlot message) {
+        return message instanceof LogMessage.RoundMessage
+                ? !host.protocol.needsOffers()
+                : !(message instanceof LogMessage.Silence);
     }
 
     private boolean isFirstProposal(LogMessage message) {

@@ -3,6 +3,7 @@ package dev.earshot.log.slot;
 import dev.earshot.log.data.LogBatch;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +43,20 @@ final class FirstPhaseProbe {
         List<ProcessHost<?>> group = group(protocol, n, p -> protocol.input(sample(0), sample(0)));
         for (int round = 0; round < protocol.rounds(); round++) {
             List<Outbox.Outgoing<Object>> sent = sent(group);
-            if (sent.stream().skip(1).anyMatch(out -> IntStream.range(1, n).anyMatch(to -> out.to(to) != null))) {
-                return false;
+            for (int p = 1; p < n; p++) {
+                if (speaksToFollower(protocol, group.get(p), sent.get(p))) {
+                    return false;
+                }
             }
             deliver(sent, group);
         }
         return true;
+    }
+
+    /** Silence counts, since a follower that waits for it must listen to its sender. */
+    private static boolean speaksToFollower(SlotProtocol protocol, ProcessHost<?> process, Outbox.Outgoing<Object> out) {
+        PidSet told = protocol.awaiting(process).waitingInVainFor(process, out);
+        return IntStream.range(1, process.process().n()).anyMatch(to -> out.to(to) != null || told.contains(to));
     }
 
     static LogBatch sample(int number) {

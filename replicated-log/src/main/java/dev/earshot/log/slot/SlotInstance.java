@@ -4,6 +4,8 @@ import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.message.LogMessage;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * This member's process in one slot. Rounds are communication-closed: a message counts in its own round or not at all.
  * The protocol is safe under all heard-of sets, so when a round closes matters only for progress.
  *
- * <p>A round closes when the protocol has heard enough, or when the coordinator is in a later one. A process begins a
+ * <p>A round closes when the protocol has heard enough, when all whom it waits for have {@linkplain SlotSilence answered}, or
+ * when the coordinator is in a later one. A process begins a
  * new phase only if another is already there or if it {@linkplain #takeOver takes over}, so a follower never disturbs
  * the leader. A message leaves only when the state that it was sent from is durable.
  */
@@ -41,7 +44,7 @@ public final class SlotInstance {
 
     private record Early(int from, LogMessage.RoundMessage message) {}
 
-    private record Sent(int to, LogMessage.RoundMessage message) {}
+    private record Sent(int to, int round, LogMessage.OfSlot message) {}
 
     private final SlotProtocol protocol;
     private final Place place;
@@ -50,6 +53,7 @@ public final class SlotInstance {
     private final ProcessHost<?> process;
     private final Mailbox.Incoming<Object> inbox;
     private final Outbox.Outgoing<Object> outbox;
+    private final SlotSilence silence = new SlotSilence();
 
     /** The messages of the current phase, for repeating them. */
     private final List<Sent> sent = new ArrayList<>();
@@ -160,6 +164,9 @@ public final class SlotInstance {
                 }
                 run(false);
             }
+        } else if (message instanceof LogMessage.Silence said && decision == null && said.round() >= process.round()) {
+            silence.add(said.round(), from);
+            run(false);
         } else if (message instanceof LogMessage.Wake wake) {
             woken(from, wake.round());
         } else if (message instanceof LogMessage.Ahead ahead && decision == null && catchUp(ahead.round())) {
@@ -228,7 +235,7 @@ public final class SlotInstance {
      */
     public void timedOut(boolean mayClose, boolean givesUp) {
         boolean closes =
-                (mayClose || givesUp) && isInOwnPhase() && inbox.mailbox().isMajority();
+                (mayClose || givesUp) && isInOwnPhase() && 2 * answered().size() > place.n();
         if (closes) {
             close();
             run(false);
@@ -276,7 +283,7 @@ public final class SlotInstance {
             if (!entered) {
                 enter();
             }
-            if (decision != null || !process.enough(inbox.mailbox())) {
+            if (decision != null || !hasEnough()) {
                 break;
             }
             close();
@@ -288,10 +295,25 @@ public final class SlotInstance {
         }
         for (; released < sent.size(); released++) {
             Sent each = sent.get(released);
-            int round = each.message().round();
+            int round = each.round();
             long after = proposesBeforeSync && protocol.isFirstProposal(round) ? 0 : ticket;
             effects.send(each.to(), each.message(), after, protocol.onlyAnnounces(round));
         }
+    }
+
+    private boolean hasEnough() {
+        if (process.enough(inbox.mailbox())) {
+            return true;
+        }
+        if (!silence.isIn(process.round())) {
+            return false;
+        }
+        PidSet awaited = protocol.awaiting(process).awaitedBy(process);
+        return !awaited.isEmpty() && awaited.isSubsetOf(answered());
+    }
+
+    private PidSet answered() {
+        return silence.answered(process.round(), inbox.mailbox());
     }
 
     private void enter() {
@@ -299,6 +321,13 @@ public final class SlotInstance {
         entered = true;
         outbox.clear();
         process.send(outbox);
+        for (Pid to : protocol.awaiting(process).waitingInVainFor(process, outbox)) {
+            if (to.index() == place.self()) {
+                silence.add(round, place.self());
+            } else {
+                sent.add(new Sent(to.index(), round, new LogMessage.Silence(place.slot(), round)));
+            }
+        }
         if (outbox.isSilent()) {
             return;
         }
@@ -308,7 +337,7 @@ public final class SlotInstance {
             if (payload != null && to == place.self()) {
                 inbox.put(to, payload);
             } else if (payload != null) {
-                sent.add(new Sent(to, new LogMessage.RoundMessage(place.slot(), round, payload)));
+                sent.add(new Sent(to, round, new LogMessage.RoundMessage(place.slot(), round, payload)));
             }
         }
     }
@@ -321,6 +350,7 @@ public final class SlotInstance {
             observer.closed(place.log(), place.slot(), place.self(), round, inbox.heard(), protocol.state(process));
         }
         inbox.clear();
+        silence.forgetThrough(round);
         entered = false;
         decision = (LogBatch) process.output().orElse(null);
         mustStore |= decision != null && !protocol.isImplied(round, stored);

@@ -4,6 +4,7 @@ import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.runtime.codec.OutOfBandValueCodecs;
+import dev.earshot.specs.Awaiting;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
@@ -204,6 +205,13 @@ public final class SlotProtocol {
             // as for the other fast paths: the samples must not keep a member from starting
             return false;
         }
+    }
+
+    /** Whom the current round of the process waits for, as far as silence can end that. {@link SlotPaxos} needs none. */
+    Awaiting awaiting(ProcessHost<?> process) {
+        return protocol.type() == SlotPaxos.class
+                ? Awaiting.UNKNOWN
+                : Awaiting.of(process.current().getClass());
     }
 
     /** Whether all processes must be offered the leader's input for it to be decided. */

@@ -134,6 +134,30 @@ class MemberNetworkTest {
     }
 
     @Test
+    void silence_is_left_out_for_a_member_of_0_9_0() throws Exception {
+        RecordingNetwork p0 = station("p0");
+        LogFrame withSilence = Samples.frame(List.of(new LogMessage.Silence(1, 2), new LogMessage.Wake(1, 2)));
+
+        assertThat(arriving(withSilence, p0, "p1", 2)).isEqualTo(FRAME);
+        assertThat(arriving(withSilence, p0, "p2", 3)).isEqualTo(withSilence);
+    }
+
+    /** What a member that speaks at most this version gets of the frame. */
+    private LogFrame arriving(LogFrame frame, RecordingNetwork from, String name, int version) throws Exception {
+        Socket socket = socket(from);
+        socket.getOutputStream()
+                .write(Samples.bytes(new ConnectionHello("shop", name, from.address, 0, IDENTITY, version).write()));
+        assertThat(envelope(socket).get()).isEqualTo(EnvelopeFormat.HELLO);
+        assertThat(next(from.connected)).isEqualTo(name);
+
+        from.run(network -> network.send(name, frame));
+
+        ByteBuffer in = envelope(socket);
+        assertThat(in.get()).isEqualTo(EnvelopeFormat.FRAME);
+        return new FrameFormat(PAXOS.codecs()).read(in);
+    }
+
+    @Test
     void two_members_that_dial_at_once_lose_nothing() throws Exception {
         RecordingNetwork p0 = station("p0");
         RecordingNetwork p1 = station("p1");
@@ -227,15 +251,15 @@ class MemberNetworkTest {
 
         later.getOutputStream()
                 .write(ByteBuffer.wrap(hello("p1", p0))
-                        .putShort(9, (short) 3)
-                        .putShort(11, (short) 4)
+                        .putShort(9, (short) 4)
+                        .putShort(11, (short) 5)
                         .array());
         twin.getOutputStream().write(hello("p0", p0));
         client.getOutputStream()
                 .write(Samples.bytes(new ConnectionHello("bank", "client", "log", 0, new byte[0]).write()));
 
         assertThat(refusal(later))
-                .isEqualTo("one end speaks the versions 3 to 4 of the log's wire format, and the other 2;"
+                .isEqualTo("one end speaks the versions 4 to 5 of the log's wire format, and the other 2 to 3;"
                         + " upgrade the older one");
         assertThat(refusal(twin)).isEqualTo("both ends are p0; give each member a name of its own");
         assertThat(refusal(client))

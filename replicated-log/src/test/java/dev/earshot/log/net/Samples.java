@@ -77,7 +77,8 @@ final class Samples {
             new LogMessage.FetchPiece(30, 512),
             new LogMessage.Piece(30, 515, -50, 512, new byte[] {7, 8, 9}),
             new LogMessage.Digest(51, -52),
-            new LogMessage.NotFounded(-53, 54));
+            new LogMessage.NotFounded(-53, 54),
+            new LogMessage.Silence(55, 4));
 
     private Samples() {}
 

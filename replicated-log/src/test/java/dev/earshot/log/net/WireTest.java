@@ -83,8 +83,11 @@ class WireTest {
         }
         LogFrame heartbeat = new LogFrame(21, -22, false, List.of(), 0, null);
         cases.add(new Case("heartbeat", heartbeat, write(heartbeat).get(0), format::read));
-        ConnectionHello hello = new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2});
-        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
+        for (ConnectionHello hello : List.of(
+                new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}, 2),
+                new ConnectionHello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}))) {
+            cases.add(new Case("hello", hello, Samples.bytes(hello.write()), ConnectionHello::read));
+        }
         cases.add(new Case(
                 "relay", Samples.CHUNK, Samples.bytes(ClientWireFormat.relay(Samples.CHUNK)), EnvelopeFormat::chunk));
         byte[] query = {3, 4};
@@ -165,11 +168,13 @@ class WireTest {
                         + HexFormat.of().formatHex(each.bytes()))
                 .toList();
 
-        try (InputStream frozen = Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/2.txt"))) {
-            assertThat(written)
-                    .isEqualTo(new String(frozen.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList());
+        assertThat(written).containsExactlyInAnyOrderElementsOf(Stream.concat(frozen(2), frozen(3)).toList());
+    }
+
+    /** The samples that a version has added. */
+    private Stream<String> frozen(int version) throws IOException {
+        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/" + version + ".txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines();
         }
     }
 
