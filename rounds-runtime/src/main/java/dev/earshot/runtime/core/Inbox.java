@@ -62,9 +62,9 @@ final class Inbox {
         return messages.size() + silentCount;
     }
 
-    /** Whether some process has said that it sends nothing. */
+    /** Whether {@link NullMessage#SILENCE} has come. */
     boolean hasSilence() {
-        return silentCount > 0;
+        return silences > 0;
     }
 
     /** Whether nothing has come but {@link NullMessage#SILENCE}. */

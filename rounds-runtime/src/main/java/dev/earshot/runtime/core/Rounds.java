@@ -320,7 +320,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (round == current) {
             onTime(from, progress, payload);
         } else if (round < current) {
-            late(from, round, progress, again);
+            late(from, round, progress, payload, again);
         } else {
             ahead(from, round, progress, payload);
         }
@@ -355,16 +355,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.duplicate++;
             return;
         }
-        if (teachesPolicy()) {
+        if (teachesPolicy() && Silence.measuresDelay(payload)) {
             timing.heard(current, kind, from, now);
         }
         wake(progress, current);
         settle();
     }
 
-    private void late(int from, int round, SenderStatus progress, boolean again) {
+    private void late(int from, int round, SenderStatus progress, Object payload, boolean again) {
         context.counters.late++;
-        if (teachesPolicy()) {
+        if (teachesPolicy() && Silence.measuresDelay(payload)) {
             timing.late(round, current, from, !again, now);
         }
         // whoever is stuck in an old round repeats what it sent, or is more than one round behind
@@ -373,10 +373,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean mustCatchUp = !others.isDone(from) || (progress == SenderStatus.HELPING && waits() && !context.tells());
         if (outbound.canRepeat() && stuck && mustCatchUp) {
             long pause = timing.pause(round);
-            Object payload = outbound.again(from, round, now, pause, pace == null ? null : pace.archive());
-            if (payload != null) {
+            Object repeated = outbound.again(from, round, now, pause, pace == null ? null : pace.archive());
+            if (repeated != null) {
                 context.counters.repeated++;
-                effects.send(from, round, afterwards.progress(current), payload);
+                effects.send(from, round, afterwards.progress(current), repeated);
             }
         }
     }
@@ -553,17 +553,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 && (afterwards.isBeyondHelp(round) || hasTakenTooLong());
     }
 
-    /**
-     * Whether a process that comes too late will be told a result that it can believe. Among liars it needs several
-     * tellers, and those may crash.
-     */
-    private boolean mayLeaveOthers() {
-        return !context.protocol.isAltered() && context.tells();
-    }
-
     /** Nobody asked so far: send, in case someone waits who could not ask; leave in the end. */
     private void quietTimeout() {
-        if (mayLeaveOthers() && afterwards.isTimeToLeave()) {
+        if (context.mayLeaveOthers() && afterwards.isTimeToLeave()) {
             // without telling, it would set another timer
             help.report(RuntimeRule.TELLING);
             end(End.LINGERED);
@@ -590,7 +582,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             end(End.ALL_DONE);
             return true;
         }
-        if (sidelined != null && sidelined.areAllThatWork() && mayLeaveOthers()) {
+        if (sidelined != null && sidelined.areAllThatWork() && context.mayLeaveOthers()) {
             end(End.LINGERED);
             return true;
         }
@@ -599,7 +591,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private boolean leaveIfOnlySuspectsWork() {
         PidSet suspected = effects.suspected();
-        if (mayLeaveOthers()
+        if (context.mayLeaveOthers()
                 && context.suspicion.applies(suspected)
                 && context.suspicion.areOthersDone(suspected, others)) {
             end(End.LINGERED);
@@ -871,11 +863,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
-        if (!announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
+        boolean measures = Silence.measuresDelay(cause, inbox);
+        if (measures && !announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
         }
         // a timeout alone may come from a dead process, but then the others would not have gone on without this one
-        if (timer.isSet() || (timer.isOverdue() && others.target() - round > SwiftPacer.LAG)) {
+        if (measures && (timer.isSet() || (timer.isOverdue() && others.target() - round > SwiftPacer.LAG))) {
             timer.noteWait(cause);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;

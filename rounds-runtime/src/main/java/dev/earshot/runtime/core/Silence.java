@@ -35,6 +35,19 @@ final class Silence {
                 .toArray(Awaiting[]::new);
     }
 
+    /**
+     * Whether the arrival of this may teach how long to wait. Silence often follows a timeout of its sender, as when a coordinator
+     * has collected no majority. A policy that learned from it would lengthen its timeout with each one that runs out.
+     */
+    static boolean measuresDelay(Object payload) {
+        return payload != NullMessage.SILENCE;
+    }
+
+    /** The same for the length of a round that closes. */
+    static boolean measuresDelay(Cause cause, Inbox inbox) {
+        return cause != Cause.ENOUGH || !inbox.hasSilence();
+    }
+
     /** Those to whom the process owes its silence in the current round, which is at this place. That may include itself. */
     PidSet owedBy(ProcessHost<?> host, int place, Outgoing<?> sent) {
         return awaiting[place].waitingInVainFor(host, sent);

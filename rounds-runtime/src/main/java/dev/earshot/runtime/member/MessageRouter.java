@@ -137,7 +137,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             }
             return;
         }
-        if (kind < Batch.PRESENT && !(payload instanceof SynchroniserSignal)) {
+        if (kind < Batch.PRESENT && !(payload instanceof SynchroniserSignal) && payload != NullMessage.SILENCE) {
             live.stragglers.received(number, from, round, turn.clock());
         }
         Object result = live.result(number);

@@ -89,7 +89,7 @@ class ClientIdentityTest {
     @Test
     void a_client_refuses_a_member_of_a_release_before_0_9_0_by_name() throws Exception {
         String older =
-                greeting(1, 2, Variants.Original.Vote.class, Integer.class).replace("wire=5", "wire=4");
+                greeting(1, 2, Variants.Original.Vote.class, Integer.class).replace("wire=" + Wire.LATEST, "wire=4");
 
         Contact contact = among(0, greeting(0, 2, Variants.Original.Vote.class, Integer.class), older)
                 .contacts()

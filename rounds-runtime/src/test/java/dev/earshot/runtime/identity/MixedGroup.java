@@ -20,8 +20,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 
@@ -88,6 +90,9 @@ final class MixedGroup {
                             .anyMatch(Frame.Hello.class::isInstance);
             byte[] bytes = Arrays.copyOf(frame, frame.length + (extend ? build.trailer().length : 0));
             System.arraycopy(build.trailer(), 0, bytes, frame.length, bytes.length - frame.length);
+            if (holdsSilence(build.blueprint().wire(), frame)) {
+                toldOfSilence.add(to);
+            }
             if (random.nextInt(50) > 0) {
                 inFlight.computeIfAbsent(tick + 1 + random.nextInt(2), key -> new ArrayList<>())
                         .add(() -> members.get(to).arrived(bytes));
@@ -118,6 +123,9 @@ final class MixedGroup {
 
     final Map<Long, Object> decided = new TreeMap<>();
     final List<String> notices = new ArrayList<>();
+    /** The members to which a frame with silence was sent. */
+    final Set<Integer> toldOfSilence = new TreeSet<>();
+
     private final List<Member> members;
     private final Map<Long, List<Runnable>> inFlight = new HashMap<>();
     private final SplittableRandom random;
@@ -149,6 +157,25 @@ final class MixedGroup {
         assertThat(kept.entrySet().containsAll(before.entrySet()))
                 .as("p%d has its %d results", p, before.size())
                 .isTrue();
+    }
+
+    private static boolean holdsSilence(Wire wire, byte[] frame) {
+        for (Frame.Part part : wire.read(frame, (from, token) -> true).parts()) {
+            if (part instanceof Frame.Messages messages) {
+                byte[] before = bytes(wire, part);
+                messages.batch().replaceSilenceByPresence();
+                if (!Arrays.equals(before, bytes(wire, part))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static byte[] bytes(Wire wire, Frame.Part part) {
+        ByteWriter out = new ByteWriter();
+        wire.write(part, out);
+        return out.take();
     }
 
     /** Kills a member, and gives the number of its undecided instances. */

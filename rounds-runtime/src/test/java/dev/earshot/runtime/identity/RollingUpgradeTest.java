@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.MixedGroup.Build;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyIdleVoting;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,22 @@ class RollingUpgradeTest {
         for (int seed = 1; seed <= 100; seed++) {
             upgradeTwice(seed);
         }
+    }
+
+    @Test
+    void a_member_of_wire_5_is_sent_no_silence_until_it_is_upgraded() {
+        Build current = Build.current(Protocol.of(ToyIdleVoting.Pausing<Integer>::new), 3);
+        MixedGroup group = new MixedGroup(3, current.speaking(5), 0, (p, instance) -> 10 * instance + p);
+        runUntilTold(group, 0, 0, 0);
+
+        replace(group, 0, current, 0, 0);
+        replace(group, 2, current, 0, 0);
+        assertThat(group.toldOfSilence).containsExactly(0, 2);
+        replace(group, 1, current, 0, 0);
+        group.run(2000, false);
+
+        assertThat(group.toldOfSilence).containsExactly(0, 1, 2);
+        assertThat(group.decided).hasSize(group.proposed());
     }
 
     private static void upgradeTwice(int seed) {

@@ -54,6 +54,19 @@ class BatchCodecTest {
     }
 
     @Test
+    void silence_has_these_bytes_in_version_three_and_becomes_presence_in_version_one() {
+        byte[] frozen = {3, 2, 1, 14, 6, 3};
+        Batch read = codec.read(frozen);
+
+        assertThat(read.payloads[0]).isEqualTo(NullMessage.SILENCE);
+        assertThat(codec.write(read)).isEqualTo(frozen);
+        read.replaceSilenceByPresence();
+        assertThat(codec.write(read)).containsExactly(1, 2, Batch.PRESENT + 1, 14, 6);
+        frozen[0] = 2;
+        assertThatThrownBy(() -> codec.read(frozen)).isInstanceOf(MalformedException.class);
+    }
+
+    @Test
     void a_frame_that_was_cut_or_goes_on_is_refused() {
         byte[] frame = codec.write(batch());
         for (int length = 0; length <= frame.length + 1; length++) {

@@ -27,7 +27,7 @@ class RuleSetTest {
     @Test
     void the_rows_that_stored_studies_name_never_change() {
         assertThat(words("0.8")).isEqualTo("telling quiet fallback early-telling majority-pace memory flow-control");
-        assertThat(words("default@0.10")).isEqualTo(words("0.8") + " sideline");
+        assertThat(words("default@0.10")).isEqualTo(words("0.8") + " sideline silence");
         assertThat(words("plain")).isEmpty();
     }
 
@@ -63,7 +63,7 @@ class RuleSetTest {
     void the_default_rules_are_called_default() {
         assertThat(RuleSet.parse("default")).isEqualTo(RuleSet.DEFAULT);
         assertThat(RuleSet.parse("default - quiet")).isEqualTo(RuleSet.DEFAULT.without(QUIET));
-        assertThat(words("default - sideline")).isEqualTo(words("0.8"));
+        assertThat(words("default - sideline - silence")).isEqualTo(words("0.8"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RuleSet.parse("defaults"))
                 .withMessage("'defaults' is not understood");

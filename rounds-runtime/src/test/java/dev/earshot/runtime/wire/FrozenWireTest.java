@@ -171,6 +171,17 @@ class FrozenWireTest {
     }
 
     @Test
+    void silence() throws IOException {
+        List<String> seen = new ArrayList<>();
+
+        ((Frame.Messages) parts(6, "silence").get(1))
+                .batch()
+                .look((instance, round, delay) -> seen.add(instance + "/" + round));
+
+        assertThat(seen).containsExactly("300/2");
+    }
+
+    @Test
     void greetings() throws IOException {
         Greeting first = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(1, "greeting")));
         Greeting second = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(2, "greeting")));
@@ -180,7 +191,7 @@ class FrozenWireTest {
         assertThat(first.release()).isEmpty();
         assertThat(second.release()).contains("0.2.0");
         assertThat(Greeting.of(1, IDENTITY).text().replaceFirst("release=.*", "release=0.2.0"))
-                .isEqualTo(second.text().replace("wire=2", "wire=5"));
+                .isEqualTo(second.text().replace("wire=2", "wire=6"));
     }
 
     @Test

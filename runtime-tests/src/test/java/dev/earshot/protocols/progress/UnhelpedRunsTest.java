@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run in which no help was counted has exactly the latencies of plain rounds, but for two documented effects. */
+/** A run in which no help was counted has exactly the latencies of plain rounds, but for three documented effects. */
 @NullMarked
 class UnhelpedRunsTest {
     private record Study(int seed, String algorithm, int n, List<String> lines) {
@@ -97,13 +97,14 @@ class UnhelpedRunsTest {
         }
 
         /**
-         * Plain rounds with the two effects that are not counted. A decided process is quiet. And telling matters even
-         * if no result is taken over, where a message takes time to handle or a timer draws a random number.
+         * Plain rounds with the three effects that are not counted. A decided process is quiet. Silence is said. And
+         * telling matters even if no result is taken over, where a message takes time to handle or a timer draws a random number.
          */
         private String reference(RuleSet rules) {
             boolean noticesMatter =
                     lines.stream().anyMatch(line -> line.matches("(compute:|journal:|timeout: random).*"));
             return "plain" + (rules.has(RuntimeRule.QUIET) ? " + quiet" : "")
+                    + (rules.has(RuntimeRule.SILENCE) ? " + silence" : "")
                     + (noticesMatter && rules.has(RuntimeRule.TELLING) ? " + telling + early-telling" : "");
         }
 

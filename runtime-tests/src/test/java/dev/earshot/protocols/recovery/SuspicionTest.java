@@ -141,12 +141,12 @@ class SuspicionTest {
             String name, boolean anew) {
         SuspectingGroup<?> group = group(name, 3, POLICY.acknowledgingSynchrony());
         group.faults.partition();
-        group.allSuspect(first(3)).start().runUntil(anew ? 4_000 : 150);
+        group.allSuspect(first(3)).start().runUntil(anew ? 1_000 : 150);
         long before = group.members.get(0).nextTick();
 
-        group.allSuspect(PidSet.empty()).runUntil(anew ? 4_000 : 150);
+        group.allSuspect(PidSet.empty()).runUntil(anew ? 1_000 : 150);
 
-        assertThat(group.members.get(0).nextTick()).isEqualTo(anew ? 4_100 * SuspectingGroup.MS : before);
+        assertThat(group.members.get(0).nextTick()).isEqualTo(anew ? 1_100 * SuspectingGroup.MS : before);
     }
 
     @Test

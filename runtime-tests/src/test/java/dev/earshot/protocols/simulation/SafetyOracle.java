@@ -5,6 +5,7 @@ import dev.earshot.protocols.simulation.History.Sent;
 import dev.earshot.protocols.simulation.History.Voice;
 import dev.earshot.protocols.simulation.Network.Packet;
 import dev.earshot.protocols.simulation.Violation.Check;
+import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceState;
@@ -255,8 +256,10 @@ final class SafetyOracle {
             voice.start = packet.start();
         }
         if (payload != null) {
-            Sent before = voice.messages.put((long) round * world.n + packet.to(), new Sent(payload, packet.start()));
-            if (before != null && !before.payload().equals(payload)) {
+            // a restart may leave timed rounds, and say in the other way that it has no message
+            Object content = payload instanceof NullMessage ? NullMessage.SENT : payload;
+            Sent before = voice.messages.put((long) round * world.n + packet.to(), new Sent(content, packet.start()));
+            if (before != null && !before.payload().equals(content)) {
                 fail(
                         Check.EQUIVOCATION,
                         "p" + member + " sends p" + packet.to() + " " + BatchEntryReader.show(payload) + " in round "

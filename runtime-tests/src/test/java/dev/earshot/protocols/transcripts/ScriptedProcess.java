@@ -185,6 +185,9 @@ final class ScriptedProcess implements Effects, TimeoutFloor {
     }
 
     private static String text(Object payload) {
+        if (payload == NullMessage.SILENCE) {
+            return "silence";
+        }
         return payload == NullMessage.SENT ? "that it has nothing" : String.valueOf(payload);
     }
 

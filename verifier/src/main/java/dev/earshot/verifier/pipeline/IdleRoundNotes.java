@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.IdleRounds;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.ClosingRule;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +21,7 @@ final class IdleRoundNotes {
     private IdleRoundNotes() {}
 
     /** An inherited {@code enough} of an algorithm that may be a clock does what its author wants, and gets no note. */
-    static List<String> of(Protocol<?> protocol) {
+    static List<String> of(Protocol<?> protocol, List<ClosingRule> rules) {
         List<Integer> sizes = IntStream.rangeClosed(SMALLEST, LARGEST)
                 .filter(n -> protocol.brokenConstraint(n).isEmpty())
                 .limit(SIZES)
@@ -28,7 +29,16 @@ final class IdleRoundNotes {
                 .toList();
         return IdleRounds.of(protocol, sizes, true).stream()
                 .filter(it -> it.reason() != IdleRounds.Reason.NO_AGREEMENT)
-                .map(IdleRounds.Finding::text)
+                .map(it -> placeOfEnough(it, rules) + it.text())
                 .toList();
+    }
+
+    private static String placeOfEnough(IdleRounds.Finding finding, List<ClosingRule> rules) {
+        return rules.stream()
+                .filter(rule -> rule.round() == finding.place())
+                .flatMap(rule -> rule.where().stream())
+                .map(where -> where + ": ")
+                .findFirst()
+                .orElse("");
     }
 }

@@ -108,7 +108,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         if (attempt.proofs().isAllProved() && !areOthersGiven()) {
             output.forEach(
                     it -> MissingDecision.note(attempt.proofs().context(), it).ifPresent(slips::add));
-            slips.addAll(isPart ? List.of() : IdleRoundNotes.of(protocol));
+            slips.addAll(isPart ? List.of() : IdleRoundNotes.of(protocol, rules));
         }
         return reports.of(
                 admitted.model(),
