@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A round that waits on a perfect network is named, with its {@code enough}. */
 class IdleRoundsCommandTest {
-    private static final String DICTATOR =
-            """
+    private static final String DICTATOR = """
             import dev.earshot.specs.*;
             import java.util.List;
 
@@ -42,7 +41,7 @@ class IdleRoundsCommandTest {
     private static final String WAITS = "round Announce waits although no message is lost: with n=3 and inputs 0,1,2,"
             + " p0 is sent 1 message in round 1, and enough() stays false; ";
 
-    private static final String ADVICE = "let enough() return true once no further message can come";
+    private static final String ADVICE = "unless it is meant to wait, let enough() return true once no more can come";
 
     @TempDir
     Path folder;

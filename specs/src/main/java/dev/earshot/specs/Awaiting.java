@@ -78,7 +78,8 @@ public enum Awaiting {
         return switch (this) {
             case UNKNOWN -> PidSet.empty();
             case ALL -> omitted(everybody(host), sent);
-            case ALL_AT_COORDINATOR -> sendsToCoordinator(host, sent) ? PidSet.empty() : omitted(coordinator(host), sent);
+            case ALL_AT_COORDINATOR ->
+                sendsToCoordinator(host, sent) ? PidSet.empty() : omitted(coordinator(host), sent);
             case COORDINATOR -> coordinates(host) ? omitted(everybody(host), sent) : PidSet.empty();
         };
     }

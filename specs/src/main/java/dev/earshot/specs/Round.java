@@ -22,6 +22,9 @@ public abstract class Round<M> {
     /**
      * A hint that waiting for more messages is of no use, as when a quorum has been heard. It affects how fast a round
      * closes, never safety. By default, true once all n processes have been heard of.
+     *
+     * <p>In an algorithm that claims agreement, an inherited {@code enough} never waits for a message that was not sent: the
+     * silent process says so. If you override it, the round waits until it returns true, or for its timeout.
      */
     public boolean enough(Mailbox<M> in) {
         return in.isComplete();

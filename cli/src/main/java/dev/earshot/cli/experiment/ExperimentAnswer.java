@@ -261,6 +261,7 @@ record ExperimentAnswer(
                 + "  " + summary.rules() + "\n"
                 + summary.monitoring().map(note -> "  " + note + "\n").orElse("")
                 + coldNote()
+                + IdleRoundNotes.of(summary.settings())
                 + undecidedNote()
                 + Stream.concat(summary.unanswered().stream(), summary.lacking().stream())
                         .map(sentence -> "  undecided: " + sentence + "\n")

@@ -308,7 +308,6 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     public List<String> notes() {
         List<String> notes = new ArrayList<>(LatencyText.legend(
                 settings.stream().flatMap(it -> it.latencies().stream()).toList(), LatencyStatistic.REPORTED));
-        notes.addAll(IdleRoundNotes.of(settings));
         if (lacksHistograms()) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }

@@ -54,7 +54,8 @@ final class FirstPhaseProbe {
     }
 
     /** Silence counts, since a follower that waits for it must listen to its sender. */
-    private static boolean speaksToFollower(SlotProtocol protocol, ProcessHost<?> process, Outbox.Outgoing<Object> out) {
+    private static boolean speaksToFollower(
+            SlotProtocol protocol, ProcessHost<?> process, Outbox.Outgoing<Object> out) {
         PidSet told = protocol.awaiting(process).waitingInVainFor(process, out);
         return IntStream.range(1, process.process().n()).anyMatch(to -> out.to(to) != null || told.contains(to));
     }

@@ -168,7 +168,9 @@ class WireTest {
                         + HexFormat.of().formatHex(each.bytes()))
                 .toList();
 
-        assertThat(written).containsExactlyInAnyOrderElementsOf(Stream.concat(frozen(2), frozen(3)).toList());
+        assertThat(written)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(frozen(2), frozen(3)).toList());
     }
 
     /** The samples that a version has added. */

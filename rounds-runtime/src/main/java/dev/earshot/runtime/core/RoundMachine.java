@@ -31,7 +31,7 @@ import java.util.Map;
  *
  * <p>A process hears its own message at once: p is in HO(p, r) if p sent to itself in round r. In a waiting or
  * synchronous algorithm, and after falling back, a process announces that it sends nothing, and so is still heard of. HO(p, r) then has the model's meaning, and
- * contains p.
+ * contains p. In other rounds, a process says so only where {@link Silence} has it.
  *
  * <p>A process that has put out its result stays for the others. It is quiet at first: it holds back what it would
  * send, until its timer runs out or it hears from a process that needs it; then it goes on like any other. It leaves

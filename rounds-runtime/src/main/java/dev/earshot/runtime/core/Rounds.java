@@ -864,7 +864,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
         boolean measures = Silence.measuresDelay(cause, inbox);
-        if (measures && !announce && !isTimed() && teachesPolicy() && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
+        if (measures
+                && !announce
+                && !isTimed()
+                && teachesPolicy()
+                && (cause == Cause.ENOUGH || learnsFromCatchingUp())) {
             timing.observe(round, kind, now);
         }
         // a timeout alone may come from a dead process, but then the others would not have gone on without this one

@@ -58,8 +58,10 @@ final class Silence {
         return inbox.hasSilence()
                 && switch (awaiting[place]) {
                     case UNKNOWN -> false;
-                    case ALL, ALL_AT_COORDINATOR -> inbox.size() == host.process().n();
-                    case COORDINATOR -> !awaiting[place].awaitedBy(host).and(inbox.heard()).isEmpty();
+                    case ALL, ALL_AT_COORDINATOR ->
+                        inbox.size() == host.process().n();
+                    case COORDINATOR ->
+                        !awaiting[place].awaitedBy(host).and(inbox.heard()).isEmpty();
                 };
     }
 }

@@ -104,7 +104,8 @@ class SaidSilenceTest {
         SingleInstance<?> run = run(IDLE);
 
         assertThat(run.last()).isEqualTo(20 * MILLI);
-        assertThat(run.messages()).isEqualTo(run(Protocol.of(LastVoting<Integer>::new)).messages());
+        assertThat(run.messages())
+                .isEqualTo(run(Protocol.of(LastVoting<Integer>::new)).messages());
     }
 
     @ParameterizedTest
@@ -161,7 +162,8 @@ class SaidSilenceTest {
     void an_instance_that_cannot_be_decided_still_rests() {
         Protocol<Mute> agreeing = Protocol.of(Mute::new, spec -> spec.property("agreement", Consensus.agreement()));
 
-        SingleInstance<?> run = Schedules.run(Schedules.setting(agreeing, 3, "delay: 5ms", "limit: 30s"), List.of(0, 0, 0));
+        SingleInstance<?> run =
+                Schedules.run(Schedules.setting(agreeing, 3, "delay: 5ms", "limit: 30s"), List.of(0, 0, 0));
 
         assertThat(run.episode().record().rounds()).as("of 6,000 delays").isBetween(200, 600);
     }

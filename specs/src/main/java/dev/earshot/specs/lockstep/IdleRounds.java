@@ -39,7 +39,7 @@ public final class IdleRounds<P extends RoundProcess<?, ?>> {
     /** Why no silence ends the wait. */
     public enum Reason {
         /** The author has overridden {@code enough}. */
-        OWN_ENOUGH("let enough() return true once no further message can come"),
+        OWN_ENOUGH("unless it is meant to wait, let enough() return true once no more can come"),
         /** A process waits for one that does not know it. */
         COORDINATORS_DIFFER("the processes differ in their coord(), so they cannot tell who waits; override enough()"),
         /** The algorithm may use its rounds as a clock. */

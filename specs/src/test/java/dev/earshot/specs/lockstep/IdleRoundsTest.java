@@ -56,7 +56,7 @@ class IdleRoundsTest {
         assertThat(found(Protocol.of(ToyIdleVoting.Overriding<Integer>::new), true))
                 .containsExactly("round OwnCollect waits although no message is lost: with n=3 and inputs 0,1,2, p0 is"
                         + " sent 0 messages in round 1, and enough() stays false;"
-                        + " let enough() return true once no further message can come");
+                        + " unless it is meant to wait, let enough() return true once no more can come");
     }
 
     @Test

@@ -1,6 +1,7 @@
-package dev.earshot.experiments.report;
+package dev.earshot.cli.experiment;
 
 import dev.earshot.experiments.Parameters;
+import dev.earshot.experiments.report.SettingSummary;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.progress.RuntimeRule;
@@ -21,8 +22,8 @@ final class IdleRoundNotes {
 
     private IdleRoundNotes() {}
 
-    /** One note for each such round, with the first setting that shows it. */
-    static List<String> of(List<SettingSummary> settings) {
+    /** A line for each such round, with the first setting that shows it. */
+    static String of(List<SettingSummary> settings) {
         List<Search> searches = settings.stream()
                 .filter(IdleRoundNotes::hasWaitedForEnough)
                 .map(it -> it.setting().parameters())
@@ -34,10 +35,11 @@ final class IdleRoundNotes {
             String algorithm = search.protocol().name();
             for (IdleRounds.Finding it : IdleRounds.of(search.protocol(), List.of(search.n()), search.hasRule())) {
                 notes.putIfAbsent(
-                        new IdleRound(algorithm, it.place(), it.reason()), "note: in " + algorithm + ", " + it.text());
+                        new IdleRound(algorithm, it.place(), it.reason()),
+                        "  note: in " + algorithm + ", " + it.text() + "\n");
             }
         }
-        return List.copyOf(notes.values());
+        return String.join("", notes.values());
     }
 
     /** Whether {@code enough} closes the rounds of the setting, and some round has closed otherwise. */
