@@ -36,7 +36,7 @@ class ExperimentTest {
         assertThat(ran.exit()).isZero();
         assertThat(ran.out())
                 .contains("SAMPLED 16 runs of 2 settings   experiment", "report:  out")
-                .endsWith("RESULT runs=16 settings=2 instances=16 decided=16 undecided=0 refuted=0 overridden=1\n");
+                .endsWith("RESULT runs=16 settings=2 instances=16 decided=16 undecided=0 refuted=0\n");
         assertThat(Files.readAllLines(folder.resolve("out/runs.csv"))).hasSize(17);
         assertThat(folder.resolve("out/report.html")).exists();
         assertThat(folder.resolve("out/plots/latency.svg")).exists();

@@ -53,9 +53,9 @@ class StatusCommandTest {
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
         assertThat(answer.text())
-                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 5\n")
+                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 6\n")
                 .contains("\nnote: compared with p0, p1 has other class files");
-        assertThat(answer.data().toString()).contains("release=9.9, wire=5", "release=null, wire=1");
+        assertThat(answer.data().toString()).contains("release=9.9, wire=6", "release=null, wire=1");
     }
 
     @Test
