@@ -97,7 +97,7 @@ class SimulateCommandTest {
         Ran ran = simulate("LastVoting --n 3 --journal 1ms --crash p0@7ms..50ms --record run.itf.json".split(" "));
 
         assertThat(ran.out())
-                .contains("crash p0@7ms..50ms, journal 1ms\n  p0  decided 0 after 8 rounds, at 131.000 ms\n");
+                .contains("crash p0@7ms..50ms, journal 1ms\n  p0  decided 0 after 8 rounds, at 98.500 ms\n");
         assertThat(Ran.in(folder, "replay", "run.itf.json").out()).contains("same=true");
     }
 

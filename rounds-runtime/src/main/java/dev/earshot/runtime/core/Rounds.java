@@ -694,7 +694,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = SEND;
         host.send(out);
         running = ENOUGH;
-        outbound.saySilenceTo(context.silence.owedBy(host, kind, out));
+        outbound.saySilenceTo(context.silence.owedBy(host, kind, out, announce));
         running = NONE;
         Object own = outbound.own();
         if (own != null && (context.script == null || context.script.hearsItself(round))) {

@@ -48,9 +48,15 @@ final class Silence {
         return cause != Cause.ENOUGH || !inbox.hasSilence();
     }
 
-    /** Those to whom the process owes its silence in the current round, which is at this place. That may include itself. */
-    PidSet owedBy(ProcessHost<?> host, int place, Outgoing<?> sent) {
-        return awaiting[place].waitingInVainFor(host, sent);
+    /**
+     * Those to whom the process owes its silence in the current round, which is at this place. That may include itself.
+     *
+     * @param announces whether all must learn of the round. Silence then takes the place of that announcement, so that a
+     *     coordinator whose queue has caused the timeout does not get both.
+     */
+    PidSet owedBy(ProcessHost<?> host, int place, Outgoing<?> sent, boolean announces) {
+        boolean tellsAll = announces && awaiting[place] != Awaiting.UNKNOWN;
+        return (tellsAll ? Awaiting.ALL : awaiting[place]).waitingInVainFor(host, sent);
     }
 
     /** Whether the current round lacks only messages of which their senders have said that there are none. */

@@ -142,6 +142,14 @@ class SaidSilenceTest {
     }
 
     @Test
+    void after_a_timeout_silence_replaces_the_announcement_of_the_round() {
+        Protocol<?> lastVoting = Protocol.of(LastVoting<Integer>::new);
+
+        assertThat(run(lastVoting, "crash: p0").messages())
+                .isEqualTo(run(lastVoting, "crash: p0", "rules: default - silence").messages());
+    }
+
+    @Test
     void an_own_enough_is_left_alone() {
         Protocol<?> overriding = Protocol.of(ToyIdleVoting.Overriding<Integer>::new);
 
