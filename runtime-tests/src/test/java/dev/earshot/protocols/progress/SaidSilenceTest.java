@@ -146,7 +146,8 @@ class SaidSilenceTest {
         Protocol<?> lastVoting = Protocol.of(LastVoting<Integer>::new);
 
         assertThat(run(lastVoting, "crash: p0").messages())
-                .isLessThanOrEqualTo(run(lastVoting, "crash: p0", "rules: default - silence").messages());
+                .isLessThanOrEqualTo(
+                        run(lastVoting, "crash: p0", "rules: default - silence").messages());
     }
 
     @Test
