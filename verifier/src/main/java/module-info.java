@@ -38,6 +38,8 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.explore.termination to
             dev.earshot.cli;
+    exports dev.earshot.verifier.pipeline.pasting to
+            dev.earshot.cli;
     exports dev.earshot.verifier.prove.cache to
             dev.earshot.cli;
     exports dev.earshot.verifier.prove.smt to
