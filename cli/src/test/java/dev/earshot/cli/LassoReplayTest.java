@@ -221,7 +221,7 @@ class LassoReplayTest {
             Consensus.allDecided()     | g -> g.phase() > 9                                         | it reaches the goal of "all decide" in round 10
             // region termination      | spec.assume(PerRound.uniform());                           | round 1 breaks the assumption
             // region termination      | spec.assume("early", g -> g.phase() < 4);                  | round 5 breaks the assumption "early"
-            // region termination      | if (spec != null) return;                                  | no termination is claimed
+            Consensus.claim(           | spec.property("any", g -> true); if (spec != null) return; Consensus.claim( | no termination is claimed
             """)
     void a_loop_that_an_edit_makes_false_is_dropped_though_the_states_are_as_recorded(
             String before, String after, String why) throws IOException {
