@@ -1,5 +1,6 @@
 package dev.earshot.verifier.verdict;
 
+import java.util.function.UnaryOperator;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
@@ -76,9 +77,9 @@ public record TerminationDiagnosis(
         return (isClaimed() ? claim : "undecided") + " for ever";
     }
 
-    /** The same answer on another claim. */
-    public TerminationDiagnosis about(String other) {
-        return new TerminationDiagnosis(other, answer, headline, evidence, next, times, isProved, lasso, crashed);
+    /** The same answer on another claim, with its lasso changed so. */
+    public TerminationDiagnosis about(String other, UnaryOperator<Trace> change) {
+        return new TerminationDiagnosis(other, answer, headline, evidence, next, times, isProved, lasso.map(change), crashed);
     }
 
     /** The same answer with another next step. */

@@ -153,6 +153,7 @@ class DerivedRoundsTest {
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.details().terminations().derived()).isEmpty();
+        assertThat(lasso.protocol().orElseThrow().spec().terminations()).isEmpty();
         assertThat(ClosingSentence.of(report).orElseThrow()).endsWith("; but the algorithm blocks");
         assertThat(LassoCheck.of(
                                 Protocol.of(Stubborn::new),

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.pipeline.derivation;
 
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Disagreement;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
@@ -104,6 +106,13 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                             n, (n <= 3 ? DEPTH : 1) * context.options.states(), 1, context.scheduler::isCancelled)));
         } catch (ProtocolException | IllegalArgumentException e) {
             return answer(wording.notDerived(List.of(String.valueOf(e.getMessage()))));
+        } catch (Disagreement e) {
+            // a run against a proof puts the verdicts in doubt too
+            throw e;
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            // the verdicts stand without this answer, so its failure must not change the exit code
+            return answer(wording.notDerived(List.of("the search has failed; please report it with the algorithm: "
+                    + e.toString().lines().findFirst().orElse(""))));
         }
     }
 
@@ -152,7 +161,13 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
     }
 
     private TerminationAnswers answer(TerminationDiagnosis diagnosis) {
-        return TerminationAnswers.of(diagnosis.about(claim));
+        return TerminationAnswers.of(diagnosis.about(claim, this::ofStated));
+    }
+
+    /** The same run of the algorithm as it is stated, so that no report shows the search's termination in it. */
+    private Trace ofStated(Trace run) {
+        Trace stated = Trace.execute(context.instances.loader().load(run.schedule().parameters()), run.schedule(), "");
+        return run.loop().isPresent() ? stated.withLoop(run.loop().getAsInt()) : stated;
     }
 
     private TerminationAnswers answer(
@@ -187,7 +202,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                 result.needs().flatMap(LivenessRequirements::crashes),
                 remarks,
                 candidate.java(result.needs().flatMap(LivenessRequirements::claimable)),
-                search.weakenings(rounds));
+                search.weakenings(rounds).stream().map(it -> new DerivedRounds.WeakerRounds(it.change(), it.run().map(this::ofStated))).toList());
         return blocking.and(new TerminationAnswers(List.of(), List.of(derived)));
     }
 
