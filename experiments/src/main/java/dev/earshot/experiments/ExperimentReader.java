@@ -1,5 +1,7 @@
 package dev.earshot.experiments;
 
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.HashMap;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
@@ -59,7 +61,9 @@ final class ExperimentReader {
     private boolean warmsUpWithin;
 
     ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models, boolean isStored) {
-        this.protocols = protocols;
+        // settings share the object of their algorithm, and with it what the monitor has checked
+        Map<List<Object>, Protocol<?>> found = new HashMap<>();
+        this.protocols = (text, n) -> found.computeIfAbsent(List.of(text, n), any -> protocols.find(text, n));
         this.isStored = isStored;
         this.models = isStored ? models.unparsed() : models.afresh();
         for (SettingLine entry : given) {

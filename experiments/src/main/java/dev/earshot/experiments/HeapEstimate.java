@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.runtime.monitor.CheckedCuts;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,19 +25,20 @@ enum HeapEstimate {
     }
 
     /**
-     * Checks that the heap of this JVM has room for so many.
+     * Checks that the heap of this JVM has room for so many, beside the checked cuts of a study.
      *
      * @throws IllegalArgumentException if it has not
      */
     void require(double count) {
         long heap = Runtime.getRuntime().maxMemory();
-        if (count > heap / (double) bytesEach) {
+        long room = heap - CheckedCuts.MOST_BYTES;
+        if (count > room / (double) bytesEach) {
             throw new IllegalArgumentException(String.format(
                     Locale.ROOT,
                     "%.0f %s are too many: the limit is %d with this heap of %d MB, which EARSHOT_JAVA_OPTS=-Xmx… sets",
                     count,
                     noun,
-                    heap / bytesEach,
+                    room / bytesEach,
                     heap / 1_000_000));
         }
     }

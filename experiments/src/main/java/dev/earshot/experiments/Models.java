@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.runtime.faults.Delay;
@@ -47,6 +48,7 @@ public final class Models {
 
     private final Map<Class<?>, LoadedContent> hashes;
     private final Consumer<LoadedContent> loaded;
+    private final CheckedCuts checked;
 
     /**
      * With the classes that this loader finds.
@@ -64,6 +66,11 @@ public final class Models {
 
     /** The same, with these rules for delay files. */
     public Models(ClassLoader classes, List<Path> directories, DelayFileRules rules) {
+        this(classes, directories, rules, new CheckedCuts());
+    }
+
+    private Models(ClassLoader classes, List<Path> directories, DelayFileRules rules, CheckedCuts checked) {
+        this.checked = checked;
         this.classes = classes;
         this.directories = List.copyOf(directories);
         this.files = new DelayFiles(this.directories, rules);
@@ -80,12 +87,18 @@ public final class Models {
         this.delays = shared.delays;
         this.losses = shared.losses;
         this.hashes = shared.hashes;
+        this.checked = shared.checked;
         this.loaded = loaded;
     }
 
     /** The same models, which hand over each class and file whenever a text uses it. */
     Models recordingTo(Consumer<LoadedContent> taker) {
         return new Models(this, taker);
+    }
+
+    /** What the monitor has checked in all settings with these models. */
+    CheckedCuts checked() {
+        return checked;
     }
 
     /** Where classes are looked for. */
@@ -137,7 +150,7 @@ public final class Models {
 
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
-        return new Models(classes, directories, files.rules);
+        return new Models(classes, directories, files.rules, checked);
     }
 
     /** The same, with files that are only hashed. */

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
@@ -40,7 +41,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** A setting with its values read from their texts: what all its runs have in common. */
+/**
+ * A setting with its values read from their texts: what all its runs have in common.
+ *
+ * @param checked what the monitor has checked so far, in all settings of the study
+ */
 public record Parameters(
         Protocol<?> protocol,
         int n,
@@ -55,7 +60,8 @@ public record Parameters(
         boolean real,
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
-        RunDesign design) {
+        RunDesign design,
+        CheckedCuts checked) {
     private static final int FEW = 50;
 
     /**
@@ -111,7 +117,8 @@ public record Parameters(
                 real,
                 sync,
                 suspectAfter,
-                design.withoutWarmUp());
+                design.withoutWarmUp(),
+                checked);
     }
 
     /** The faults of the run with this seed. */
@@ -276,7 +283,8 @@ public record Parameters(
                     !engine.equals("simulated"),
                     sync,
                     suspectAfter,
-                    design);
+                    design,
+                    models.checked());
         }
 
         private void requireUnused(String engine) {

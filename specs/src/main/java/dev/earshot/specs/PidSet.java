@@ -177,11 +177,13 @@ public final class PidSet implements Iterable<Pid> {
             private int next = following(0);
 
             private int following(int from) {
-                int index = from;
-                while (index < 64 * words.length && !contains(index)) {
-                    index++;
+                for (int word = from >>> 6; word < words.length; word++) {
+                    long rest = word == from >>> 6 ? words[word] & (-1L << (from & 63)) : words[word];
+                    if (rest != 0) {
+                        return 64 * word + Long.numberOfTrailingZeros(rest);
+                    }
                 }
-                return index;
+                return 64 * words.length;
             }
 
             @Override

@@ -17,6 +17,9 @@ final class Plurality {
     /** So many values are counted one by one, which needs no memory. Then all are sorted. */
     private static final int MOST_SCANS = 16;
 
+    /** Integers sort so quickly that it pays after this many scans. */
+    private static final int MOST_SCANS_OF_INTEGERS = 2;
+
     private Plurality() {}
 
     /** @param size how many of the values are not null, at least 1 */
@@ -29,6 +32,9 @@ final class Plurality {
             if (candidate == null || candidate.equals(best)) {
                 continue;
             }
+            if (scans == MOST_SCANS_OF_INTEGERS && areIntegers(values)) {
+                return ofIntegers(values, size);
+            }
             if (scans++ == MOST_SCANS && areSortable(values, candidate)) {
                 return bySorting(Arrays.stream(values).filter(Objects::nonNull).toArray());
             }
@@ -39,6 +45,38 @@ final class Plurality {
             }
         }
         return Objects.requireNonNull(best);
+    }
+
+    private static boolean areIntegers(@Nullable Object[] values) {
+        for (Object value : values) {
+            if (value != null && !(value instanceof Integer)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The result is one of the given objects, as on the other paths. */
+    private static Object ofIntegers(@Nullable Object[] values, int size) {
+        // each number above its place
+        long[] sorted = new long[size];
+        for (int i = 0, count = 0; i < values.length; i++) {
+            if (values[i] instanceof Integer number) {
+                sorted[count++] = ((long) number << Integer.SIZE) | i;
+            }
+        }
+        Arrays.sort(sorted);
+        int best = 0;
+        for (int start = 0, end = 0, most = 0; start < size; start = end) {
+            while (end < size && sorted[end] >> Integer.SIZE == sorted[start] >> Integer.SIZE) {
+                end++;
+            }
+            if (end - start > most) {
+                most = end - start;
+                best = (int) sorted[start];
+            }
+        }
+        return Objects.requireNonNull(values[best]);
     }
 
     private static boolean areSortable(@Nullable Object[] values, Object one) {

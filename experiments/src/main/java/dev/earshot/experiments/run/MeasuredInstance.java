@@ -1,18 +1,15 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.Parameters;
+import dev.earshot.runtime.monitor.DeferredWatch;
 import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.monitor.BrokenRun;
-import dev.earshot.runtime.monitor.CutWatch;
-import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +22,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
 
     private final Simulation<P> simulation;
     /** Null if the instance is not monitored. */
-    private final CutWatch<P> watch;
+    private final DeferredWatch<P> watch;
 
     private final RunObserver<P> observer;
     private final InstanceEnd end;
@@ -35,6 +32,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     /** The rounds that the last process had executed when it had its result. */
     private int lastRounds;
 
+    private Runnable whenEnded = () -> {};
     private Runnable whenOver = () -> {};
     private ResultOrigins origins = ResultOrigins.NONE;
     private int lastProcess;
@@ -46,26 +44,28 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     /**
      * An instance that is proposed now.
      *
+     * @param goesQuiet whether the rule {@code quiet} is on
      * @param also observes it, too; null for nobody
+     * @param watch null if it is not monitored
      */
     MeasuredInstance(
             long number,
-            Parameters parameters,
-            Protocol<P> protocol,
+            InstanceEnd end,
+            boolean goesQuiet,
             List<Object> inputs,
             Simulation<P> simulation,
             RunObserver<P> also,
-            boolean monitored) {
+            DeferredWatch<P> watch) {
         this.number = number;
-        this.end = parameters.design().end();
-        this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
+        this.end = end;
+        this.goesQuiet = goesQuiet;
         this.inputs = inputs;
         this.simulation = simulation;
         this.proposed = simulation.now();
         this.missing = inputs.size();
         this.counts = new RoundCounts<>(inputs.size());
-        this.watch = monitored ? CutWatch.ofStudy(protocol, inputs) : null;
-        RunObserver<P> watched = monitored ? RunObserver.both(counts, watch) : counts;
+        this.watch = watch;
+        RunObserver<P> watched = watch != null ? RunObserver.both(counts, watch) : counts;
         this.observer = also == null ? watched : RunObserver.both(watched, also);
     }
 
@@ -114,6 +114,10 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
             simulation.over(number);
             whenOver.run();
         }
+        if (isOver() || hasEndedEarly) {
+            whenEnded.run();
+            whenEnded = () -> {};
+        }
     }
 
     /** Whether every process has told what became of it. */
@@ -121,14 +125,15 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         return missing <= 0;
     }
 
-    /** Whether it has the results that end it before all processes have one. */
-    boolean hasEndedEarly() {
-        return hasEndedEarly;
-    }
 
     /** When it had the results that end it. */
     long endedAt() {
         return last;
+    }
+
+    /** Runs the action once, in the middle of an event, when the instance is over or has ended early. */
+    void whenEnded(Runnable action) {
+        whenEnded = action;
     }
 
     /** Runs the action, in the middle of an event, when the instance becomes {@linkplain #isOver over}. */
@@ -165,8 +170,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         if (watch == null) {
             totals.counted(counts);
         } else {
-            watch.finish();
-            totals.looked(counts, watch.facts());
+            totals.looked(counts, watch.finish());
         }
         if (failure != null || broken().isPresent()) {
             totals.broken();

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
@@ -395,6 +396,6 @@ final class RealRun {
 
     private void count(ResultOrigins origins, RunRecord record) {
         totals.results(origins);
-        totals.looked(RoundCounts.of(record), RunFacts.of(parameters.protocol(), record));
+        totals.looked(RoundCounts.of(record), new RoundTally(RunFacts.of(parameters.protocol(), record)));
     }
 }

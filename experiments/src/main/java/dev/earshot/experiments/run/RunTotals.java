@@ -1,22 +1,26 @@
 package dev.earshot.experiments.run;
 
+import java.util.List;
+import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.QuantileRecorder;
-import dev.earshot.runtime.monitor.RoundFacts;
-import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.lockstep.GoodPhaseWatch;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Sums up the instances of one run. */
 final class RunTotals {
     /** With fewer values the quantile 0.99 would be the largest. */
     static final int TAILED = 100;
+
+    private record CountedPredicate(Metric metric, int predicate) {}
+
+    private static final List<CountedPredicate> PREDICATES = Metric.PREDICATES.entrySet().stream()
+            .map(it -> new CountedPredicate(it.getKey(), RoundTally.predicate(it.getValue())))
+            .toList();
 
     private final double[] sums = new double[Metric.values().length];
     private final QuantileRecorder latencies = new QuantileRecorder();
@@ -183,24 +187,22 @@ final class RunTotals {
     }
 
     /** What a monitored instance did, and what its rounds were like. */
-    void looked(RoundCounts<?> counts, RunFacts facts) {
+    void looked(RoundCounts<?> counts, RoundTally tally) {
         counted(counts);
-        for (RoundFacts round : facts.rounds()) {
-            sums[Metric.ROUNDS_SEEN.ordinal()]++;
-            sums[Metric.KERNEL.ordinal()] += round.kernel().size();
-        }
-        if (facts.rounds().isEmpty()) {
+        if (tally.rounds() == 0) {
             // nobody knows what it kept
             return;
         }
         watched++;
-        Metric.PREDICATES.forEach((metric, name) ->
-                sums[metric.ordinal()] += facts.predicates().get(name).rounds());
-        kept += facts.broken().isEmpty() ? 1 : 0;
-        if (!facts.goodPhases().isEmpty()) {
-            Optional<GoodPhaseWatch.Span> span = facts.goodPhases().get(0).good();
-            good += span.isPresent() ? 1 : 0;
-            untilGood.add(span.map(it -> (double) it.began()).orElse(Double.POSITIVE_INFINITY));
+        sums[Metric.ROUNDS_SEEN.ordinal()] += tally.rounds();
+        sums[Metric.KERNEL.ordinal()] += tally.kernels();
+        for (CountedPredicate it : PREDICATES) {
+            sums[it.metric().ordinal()] += tally.held(it.predicate());
+        }
+        kept += tally.keptAssumptions() ? 1 : 0;
+        if (!Double.isNaN(tally.untilGood())) {
+            good += Double.isFinite(tally.untilGood()) ? 1 : 0;
+            untilGood.add(tally.untilGood());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.runtime.progress.RuntimeRule;
+import dev.earshot.runtime.monitor.CutWalker;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.RunDesign;
@@ -38,6 +40,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     private final Protocol<P> protocol;
     private final Parameters parameters;
+    private final boolean goesQuiet;
     private final List<Object> domain;
     private final SplittableRandom random;
     /** Chooses the monitored instances. It is apart from all that the run draws, which is thus the same for any share. */
@@ -46,7 +49,14 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private double monitored;
     private final Watcher<P> watcher;
     private final Simulation<P> simulation;
-    private final List<MeasuredInstance<P>> open = new ArrayList<>();
+    private final CutWalker<P> walker;
+    /** In the order of their proposals. */
+    private final Set<MeasuredInstance<P>> open = new LinkedHashSet<>();
+    /** Those of them that the last event has ended. */
+    private final List<MeasuredInstance<P>> ended = new ArrayList<>();
+    /** When the oldest of them was proposed. */
+    private long oldestProposal;
+
     /** The instances that have ended for the load, and in which some process still has no result. */
     private final Set<MeasuredInstance<P>> trailing = new LinkedHashSet<>();
     /** Those of them that the last event has finished. */
@@ -70,8 +80,10 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.parameters = parameters;
         this.domain = ProposedInputs.domain(protocol, parameters.n());
+        this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
         this.totals = new RunTotals(parameters);
         this.watcher = watcher;
+        this.walker = new CutWalker<>(protocol, parameters.checked());
         this.random = new SplittableRandom(seed);
         this.monitoring = new SplittableRandom(Long.reverse(seed) + 1);
         this.monitored = parameters.design().monitored();
@@ -111,7 +123,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     /** That of the oldest open instance. Without one, the run waits for the next arrival, or for trailing processes. */
     private long deadline() {
-        long since = open.isEmpty() ? (hasMore() ? Math.max(arrival, now()) : lastProposal) : open.get(0).proposed;
+        long since = open.isEmpty() ? (hasMore() ? Math.max(arrival, now()) : lastProposal) : oldestProposal;
         return parameters.limit().deadline(since);
     }
 
@@ -153,32 +165,36 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     /** Whether instances have come to their end. */
     private boolean closed() {
-        for (MeasuredInstance<P> instance : finished) {
-            trailing.remove(instance);
-            close(instance);
+        if (!finished.isEmpty()) {
+            finished.forEach(trailing::remove);
+            finished.forEach(this::close);
+            finished.clear();
         }
-        finished.clear();
-        boolean some = false;
-        for (int i = open.size() - 1; i >= 0; i--) {
-            if (open.get(i).isOver()) {
-                close(open.remove(i));
-                some = true;
-            } else if (open.get(i).hasEndedEarly()) {
-                MeasuredInstance<P> instance = open.remove(i);
+        if (ended.isEmpty()) {
+            return false;
+        }
+        // the sums of stored runs were taken in this order
+        ended.sort((one, other) -> Long.compare(other.number, one.number));
+        for (MeasuredInstance<P> instance : ended) {
+            open.remove(instance);
+            if (instance.isOver()) {
+                close(instance);
+            } else {
                 trailing.add(instance);
                 instance.whenOver(() -> finished.add(instance));
-                some = true;
             }
         }
-        if (some) {
-            totals.reportedBefore(earliestUnreported());
+        ended.clear();
+        if (!open.isEmpty()) {
+            oldestProposal = open.iterator().next().proposed;
         }
-        return some;
+        totals.reportedBefore(earliestUnreported());
+        return true;
     }
 
     /** No instance that the totals have yet to hear of ends before this time. Trailing ones are in the order of their ends. */
     private long earliestUnreported() {
-        long ofOpen = open.isEmpty() ? now() : open.get(0).proposed;
+        long ofOpen = open.isEmpty() ? now() : oldestProposal;
         return trailing.isEmpty()
                 ? ofOpen
                 : Math.min(ofOpen, trailing.iterator().next().endedAt());
@@ -213,16 +229,21 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
 
     private void propose() {
         lastProposal = now();
+        if (open.isEmpty()) {
+            oldestProposal = now();
+        }
         long number = totals.propose(now());
+        List<Object> inputs = ProposedInputs.of(protocol, domain, parameters.n(), parameters.inputs(), random);
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,
-                parameters,
-                protocol,
-                ProposedInputs.of(protocol, domain, parameters.n(), parameters.inputs(), random),
+                parameters.design().end(),
+                goesQuiet,
+                inputs,
                 simulation,
                 watcher == null ? null : watcher.observer(number),
-                monitoring.nextDouble() < monitored);
+                monitoring.nextDouble() < monitored ? walker.watch(inputs) : null);
+        instance.whenEnded(() -> ended.add(instance));
         open.add(instance);
-        simulation.start(number, instance.inputs, instance);
+        simulation.start(number, inputs, instance);
     }
 }

@@ -204,7 +204,11 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void started(Pid p, P process) {
-        Object[] state = state(process);
+        startedIn(p, state(process));
+    }
+
+    /** The process has started with these field values. */
+    synchronized void startedIn(Pid p, Object[] state) {
         whenInitialised(() -> {
             try {
                 compare(p, new Done(null, state));
@@ -248,7 +252,12 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {
-        Done done = new Done(new Closed(heardOf, cause), state(process));
+        closedIn(p, heardOf, cause, state(process));
+    }
+
+    /** The process has closed its next round, and has these field values now. */
+    synchronized void closedIn(Pid p, PidSet heardOf, Cause cause, Object[] state) {
+        Done done = new Done(new Closed(heardOf, cause), state);
         whenInitialised(() -> {
             begin();
             settle(p);

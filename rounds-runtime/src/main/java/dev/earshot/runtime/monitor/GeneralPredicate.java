@@ -42,6 +42,15 @@ enum GeneralPredicate {
         };
     }
 
+    /** Those that hold of a round of this phase, each as the bit of its ordinal. */
+    static int held(HeardOfSets sets, int phase) {
+        int held = 0;
+        for (GeneralPredicate predicate : values()) {
+            held |= predicate.holds(sets, phase) ? 1 << predicate.ordinal() : 0;
+        }
+        return held;
+    }
+
     private static int fewestHeard(HeardOfSets sets) {
         int fewest = sets.n();
         for (int p = 0; p < sets.n(); p++) {

@@ -37,10 +37,17 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
 
     /** Watches the claims whose names pass the filter. */
     ClaimWatch(Protocol<P> protocol, Predicate<String> watched) {
+        this(
+                protocol,
+                protocol.spec().claims().stream()
+                        .filter(claim -> watched.test(claim.name()))
+                        .toList());
+    }
+
+    /** Watches these claims. */
+    ClaimWatch(Protocol<P> protocol, List<Claim<P>> claims) {
         this.protocol = protocol;
-        this.claims = protocol.spec().claims().stream()
-                .filter(claim -> watched.test(claim.name()))
-                .toList();
+        this.claims = claims;
         this.held = new long[claims.size()];
     }
 
@@ -52,7 +59,7 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
     public Optional<Violation> check(Lockstep<P> run) {
         Optional<Global<P>> before = run.hasStepped() ? Optional.of(run.before()) : Optional.empty();
         Object[][] kept = run.kept();
-        Optional<Violation> found = run.real().isPresent() ? checkReal(run) : check(run.initial(), before, run.now());
+        Optional<Violation> found = look(run);
         if (run.change("a claim", kept).isPresent()) {
             refuse(run, before, kept);
         }
@@ -69,8 +76,7 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
     public Optional<Violation> check(Lockstep<P> run, GoodPhaseWatch<P> phases) {
         Optional<Global<P>> before = run.hasStepped() ? Optional.of(run.before()) : Optional.empty();
         Object[][] kept = run.kept();
-        Optional<Violation> found = (run.real().isPresent() ? checkReal(run) : check(run.initial(), before, run.now()))
-                .or(() -> phases.look(run));
+        Optional<Violation> found = look(run).or(() -> phases.look(run));
         if (run.change("a claim", kept).isPresent()) {
             ProtocolException ofPhases = run.change(phases.reader(), kept).orElseThrow();
             if (protocol.spec().terminations().isEmpty()) {
@@ -80,6 +86,14 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
             throw ofPhases;
         }
         return found;
+    }
+
+    /** As {@link #check(Lockstep)}, where the caller finds out whether a state was changed. */
+    Optional<Violation> look(Lockstep<P> run) {
+        if (run.real().isPresent()) {
+            return checkReal(run);
+        }
+        return check(run.initial(), run.hasStepped() ? Optional.of(run.before()) : Optional.empty(), run.now());
     }
 
     private Optional<Violation> checkReal(Lockstep<P> run) {

@@ -341,11 +341,15 @@ public final class Content {
      * @throws ProtocolException as {@link #key}
      */
     public static boolean same(Object left, Object right) {
-        return left == right
-                || left != null
-                        && right != null
-                        && left.getClass() == right.getClass()
-                        && (CompositeValues.areClones(left, right) || key(left).equals(key(right)));
+        if (left == right || left == null || right == null || left.getClass() != right.getClass()) {
+            return left == right;
+        }
+        if (left instanceof Optional<?> option) {
+            return same(option.orElse(null), ((Optional<?>) right).orElse(null));
+        }
+        return EXACT.contains(left.getClass())
+                ? left.equals(right)
+                : CompositeValues.areClones(left, right) || key(left).equals(key(right));
     }
 
     /**

@@ -18,7 +18,18 @@ import java.util.List;
  * @param <P> the processes
  */
 public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P> {
+    /** Whether code has asked some state of one run who is alive. */
+    static final class AliveQuery {
+        boolean wasAsked;
+    }
+
     private final List<P> processes;
+    /** The same; a quantifier over them needs no iterator. */
+    private final P[] array;
+
+    /** Null where nobody wants to know. */
+    private AliveQuery aliveQuery;
+
     private final int roundsPerPhase;
     private int round;
     private HeardOfSets heardOf;
@@ -28,8 +39,10 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     private List<Pid> witnesses;
 
     /** The processes p0, p1, … at the start of a round; they have been bound and moved there. */
+    @SuppressWarnings("unchecked")
     public GlobalState(List<P> processes, int roundsPerPhase, int round, PidSet alive) {
         this.processes = List.copyOf(processes);
+        this.array = (P[]) processes.toArray(new RoundProcess<?, ?>[processes.size()]);
         this.roundsPerPhase = roundsPerPhase;
         at(round, alive);
     }
@@ -45,6 +58,12 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     /** Adds the heard-of sets of the round that starts here; null takes them away. */
     public GlobalState<P> hearing(HeardOfSets heardOf) {
         this.heardOf = heardOf;
+        return this;
+    }
+
+    /** Notes there when code asks who is alive. */
+    GlobalState<P> noting(AliveQuery query) {
+        this.aliveQuery = query;
         return this;
     }
 
@@ -66,7 +85,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
 
     @Override
     public int n() {
-        return processes.size();
+        return array.length;
     }
 
     @Override
@@ -88,7 +107,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     @Override
     public boolean exists(Condition<P> condition) {
         int mark = mark();
-        for (P process : processes) {
+        for (P process : array) {
             if (condition.holds(process)) {
                 forget(mark);
                 return true;
@@ -106,7 +125,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     /** The first process of which the condition has this outcome; noted when a false claim is explained. */
     private P first(Condition<P> condition, boolean outcome) {
         int mark = mark();
-        for (P process : processes) {
+        for (P process : array) {
             if (condition.holds(process) == outcome) {
                 if (witnesses != null) {
                     witnesses.add(mark, process.id());
@@ -133,7 +152,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     public int count(Condition<P> condition) {
         int mark = mark();
         int count = 0;
-        for (P process : processes) {
+        for (P process : array) {
             if (condition.holds(process)) {
                 count++;
             }
@@ -145,7 +164,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     @Override
     public <V> boolean existsValue(Term<P, V> term, Condition<V> condition) {
         int mark = mark();
-        for (P process : processes) {
+        for (P process : array) {
             if (condition.holds(term.of(process))) {
                 forget(mark);
                 return true;
@@ -157,7 +176,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
 
     @Override
     public P at(P process) {
-        return processes.get(process.id().index());
+        return array[process.id().index()];
     }
 
     @Override
@@ -210,6 +229,9 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
 
     @Override
     public boolean alive(P p) {
+        if (aliveQuery != null) {
+            aliveQuery.wasAsked = true;
+        }
         return alive.contains(p.id());
     }
 

@@ -27,6 +27,14 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
     /** The first and the last round of good phases that were seen from start to end, counted from 0. */
     public record Span(int began, int ended) {}
 
+    /** Good phases under way, of the termination with this index in the specification. */
+    record Begun(int termination, int began, int next) {}
+
+    /** All that a watch remembers from one state to the next. */
+    record Saved(List<Begun> underWay, Map<String, Span> completed) {
+        static final Saved NOTHING = new Saved(List.of(), Map.of());
+    }
+
     private final Protocol<P> protocol;
     private final Predicate<String> watched;
     /** Whether the run is still watched after a violation. */
@@ -214,6 +222,27 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
             }
         }
         return true;
+    }
+
+    Saved save() {
+        if (underWay.isEmpty() && completed.isEmpty()) {
+            return Saved.NOTHING;
+        }
+        List<Begun> begun = new ArrayList<>(underWay.size());
+        for (Under<P> it : underWay) {
+            begun.add(new Begun(protocol.spec().terminations().indexOf(it.phases()), it.began(), it.next()));
+        }
+        return new Saved(begun, Map.copyOf(completed));
+    }
+
+    void restore(Saved saved) {
+        underWay = new ArrayList<>(saved.underWay().size());
+        for (Begun it : saved.underWay()) {
+            GoodPhases<P> phases = protocol.spec().terminations().get(it.termination());
+            underWay.add(new Under<>(phases, phases.links(), it.began(), it.next()));
+        }
+        completed.clear();
+        completed.putAll(saved.completed());
     }
 
     /** The terminations whose good phases were seen from start to goal. */

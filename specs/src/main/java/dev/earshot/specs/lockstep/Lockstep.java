@@ -57,6 +57,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     /** The processes now, before the last round, and initially. */
     private final List<P> all = new ArrayList<>();
 
+    final GlobalState.AliveQuery aliveQuery = new GlobalState.AliveQuery();
+
     private final int first;
     private final SharedState shared;
     private final Coordinators coordinators;
@@ -187,7 +189,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
                         protocol.rounds().size(),
                         round,
                         alive)
-                .altering(protocol.isAltered());
+                .altering(protocol.isAltered())
+                .noting(aliveQuery);
     }
 
     private void copy(ProcessHost<P> from, ProcessHost<P> to) {
@@ -581,6 +584,68 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private ProtocolException changed(String who, String field, int p) {
         return new ProtocolException(who + " changed field " + field + " of p" + p + " at the start of round "
                 + (round + 1) + "; claims, conditions and output() must not change the state");
+    }
+
+    /**
+     * What this run remembers now. Call this after {@link #checkOutputs}.
+     *
+     * @param previous what it remembered before the last round; null at its start
+     */
+    SavedStates save(SavedStates previous) {
+        LocalState[] states = new LocalState[n()];
+        SavedStates.Stopped[] halted = new SavedStates.Stopped[n()];
+        Optional<?>[] outputs = new Optional<?>[n()];
+        for (int p = 0; p < states.length; p++) {
+            states[p] = LocalState.of(
+                    protocol.fields().values(hosts.get(p).process()), previous == null ? null : previous.now[p]);
+            halted[p] = stopped.contains(p) ? real.save(Pid.of(p), previous) : null;
+            outputs[p] = output(actual(p));
+        }
+        return new SavedStates(
+                round,
+                previous == null ? states : previous.initial,
+                states,
+                halted,
+                real == null || real.isDeafnessAllowed(),
+                outputs);
+    }
+
+    /** Whether nothing but what {@link #save} gives has decided, or can decide, how this run is judged. */
+    boolean isSavedWhole() {
+        return !aliveQuery.wasAsked && (real == null || real.isSavedWhole());
+    }
+
+    /** Whether the processes are still in the states that were saved before and after the last round. */
+    boolean isStill(SavedStates previous, SavedStates saved) {
+        StateFields<P> fields = protocol.fields();
+        for (int p = 0; p < n(); p++) {
+            if (!saved.now[p].has(fields.values(hosts.get(p).process()))
+                    || !previous.now[p].has(fields.values(earlier.get(p).process()))
+                    || !saved.initial[p].has(fields.values(initial.processes().get(p)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Goes on from what a run of the same group remembered. Nobody may ask who is alive afterwards.
+     *
+     * @param current what this one remembers now; null if that is not known
+     */
+    void restore(SavedStates saved, SavedStates current) {
+        round = saved.round;
+        for (int p = 0; p < n(); p++) {
+            if (current == null || !saved.now[p].equals(current.now[p])) {
+                protocol.fields().restore(hosts.get(p).process(), saved.now[p].values());
+            }
+            if (current == null || !saved.initial[p].equals(current.initial[p])) {
+                protocol.fields().restore(initial.processes().get(p), saved.initial[p].values());
+            }
+            hosts.get(p).moveTo(round);
+        }
+        now.at(round, alive);
+        real = round == 0 ? null : new ObservedStates<>(this, coordinators, saved);
     }
 
     /** The field values of all processes, by process and field; for a stopped process, its last ones. */

@@ -45,7 +45,10 @@ final class Messages {
     void sentBy(int p) {
         int different = sent.get(p).isBroadcast() ? 1 : sent.size();
         for (int q = 0; q < different; q++) {
-            keep(sent.get(p).to(q));
+            Object message = sent.get(p).to(q);
+            if (message != null) {
+                keep(message);
+            }
         }
     }
 
@@ -102,11 +105,11 @@ final class Messages {
                 slots.put(altered.get(i).sender().index(), altered.get(i).message());
             }
         }
-        for (Pid q : heard) {
-            Object message = sent(q.index(), p.index());
+        for (int q = 0, end = heard.bound(); q < end; q++) {
+            Object message = heard.contains(q) ? sent(q, p.index()) : null;
             if (message != null) {
                 // a slot that an altered message took stays as it is
-                slots.put(q.index(), message);
+                slots.put(q, message);
             }
         }
     }

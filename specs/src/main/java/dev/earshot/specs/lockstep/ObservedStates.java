@@ -1,5 +1,7 @@
 package dev.earshot.specs.lockstep;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox.Incoming;
@@ -41,7 +43,8 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
     /** A cut that refutes a claim, and the words that say so if its states are those of the results. */
     record Refuting<P>(Cut<P> cut, String when) {}
 
-    private record Result<P extends RoundProcess<?, ?>>(Object value, ProcessHost<P> state) {}
+    /** @param state null in a run that was restored, which is not judged once an output has changed */
+    private record Result<P extends RoundProcess<?, ?>>(Object value, @Nullable ProcessHost<P> state) {}
 
     private enum Value {
         TRUE,
@@ -64,12 +67,51 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
     private boolean isDeafnessAllowed = true;
     /** Whether some process, or its listener, has had another output than its result. */
     private boolean revoked;
+    /** Whether a deaf process has tossed a coin. */
+    private boolean hasTossed;
 
     ObservedStates(Lockstep<P> run, Coordinators coordinators) {
         this.run = run;
         this.protocol = run.protocol();
         this.coordinators = coordinators;
         this.heard = HeardOfSets.complete(run.n());
+    }
+
+    /** What had occurred when a run was saved in which no output had changed. */
+    ObservedStates(Lockstep<P> run, Coordinators coordinators, SavedStates saved) {
+        this(run, coordinators);
+        isDeafnessAllowed = saved.isDeafnessAllowed;
+        for (int i = 0; i < run.n(); i++) {
+            Pid p = Pid.of(i);
+            SavedStates.Stopped stopped = saved.stopped[i];
+            if (stopped != null) {
+                last.put(p, restored(p, stopped.last(), stopped.since()));
+                deaf.put(p, restored(p, stopped.deaf(), stopped.deafUntil()));
+            }
+            saved.outputs[i].ifPresent(value -> results.put(p, new Result<>(value, null)));
+        }
+    }
+
+    /** What is remembered of a stopped process, given what the run remembered before the last round. */
+    SavedStates.Stopped save(Pid p, SavedStates previous) {
+        SavedStates.Stopped earlier = previous.stopped[p.index()];
+        LocalState running = previous.now[p.index()];
+        ProcessHost<P> ended = Objects.requireNonNull(last.get(p));
+        ProcessHost<P> unhearing = Objects.requireNonNull(deaf.get(p));
+        return new SavedStates.Stopped(
+                LocalState.of(protocol.fields().values(ended.process()), earlier == null ? running : earlier.last()),
+                ended.round(),
+                LocalState.of(protocol.fields().values(unhearing.process()), earlier == null ? running : earlier.deaf()),
+                unhearing.round());
+    }
+
+    boolean isDeafnessAllowed() {
+        return isDeafnessAllowed;
+    }
+
+    /** Whether the states of the results and the coins, which are not saved, have no say. */
+    boolean isSavedWhole() {
+        return !revoked && !hasTossed;
     }
 
     /** To be called before the updates of each round. */
@@ -118,13 +160,28 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
         return changed;
     }
 
-    /** The common coin is not known here, so a copy that tosses it throws. */
     private ProcessHost<P> copy(P process, int round) {
-        ProcessHost<P> host = protocol.host(
-                run.n(), process.id(), coordinators, (p, in) -> (in < Coins.INIT ? Coins.none() : coins).toss(p, in));
+        ProcessHost<P> host = host(process.id(), round);
         protocol.fields().copy(process, host.process());
+        return host;
+    }
+
+    private ProcessHost<P> restored(Pid p, LocalState state, int round) {
+        ProcessHost<P> host = host(p, round);
+        protocol.fields().restore(host.process(), state.values());
+        return host;
+    }
+
+    private ProcessHost<P> host(Pid p, int round) {
+        ProcessHost<P> host = protocol.host(run.n(), p, coordinators, this::toss);
         host.moveTo(round);
         return host;
+    }
+
+    /** The common coin is not known here, so a copy that tosses it throws. */
+    private boolean toss(Pid p, int round) {
+        hasTossed = true;
+        return (round < Coins.INIT ? Coins.none() : coins).toss(p, round);
     }
 
     /** The last state of the process, if it has stopped. */
@@ -192,7 +249,7 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
      */
     private Optional<Refuting<P>> refutingResults(Predicate<Cut<P>> claim, List<Cut<P>> current) {
         Map<Pid, ProcessHost<P>> states = new HashMap<>(last);
-        results.forEach((p, result) -> states.put(p, result.state()));
+        results.forEach((p, result) -> states.put(p, Objects.requireNonNull(result.state())));
         Cut<P> putOut = new Cut<>(
                 run.before(), with(states, run.now(), run.round(), run.now().alive()));
         boolean isRefuted = value(claim, putOut) == Value.FALSE
@@ -279,7 +336,9 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
     }
 
     private GlobalState<P> state(List<P> processes, int round, PidSet alive) {
-        return new GlobalState<>(processes, protocol.rounds().size(), round, alive).altering(protocol.isAltered());
+        return new GlobalState<>(processes, protocol.rounds().size(), round, alive)
+                .altering(protocol.isAltered())
+                .noting(run.aliveQuery);
     }
 
     private Value value(Predicate<Cut<P>> claim, Cut<P> cut) {

@@ -153,7 +153,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             if (ownership != null && code.getClass().getEnclosingClass() == Consensus.class) {
                 ownership.requireEqualCopies(claim.name());
             }
-            if (Content.changeable(code) != null) {
+            if (Content.changeable(code) != null && !Snapshot.isConstant(code, type)) {
                 remembering.put(claim.name(), code);
             }
         }

@@ -59,6 +59,9 @@ final class Snapshot {
     private final List<Object> held = new ArrayList<>();
     private final Map<Object, Integer> seen = new IdentityHashMap<>();
 
+    /** Whether it has met something that a later snapshot may find changed. */
+    private boolean mayChange;
+
     private Snapshot(Class<?> home) {
         this.home = home;
     }
@@ -80,6 +83,18 @@ final class Snapshot {
         return snapshot.held;
     }
 
+    /** Whether only final fields of the author's classes lead from the value to leaves, so that all its snapshots are equal. */
+    static boolean isConstant(Object value, Class<?> home) {
+        Snapshot snapshot = new Snapshot(home);
+        try {
+            snapshot.add(value);
+        } catch (Throwable e) {
+            Thrown.refuseOfMachine(e);
+            return false;
+        }
+        return !snapshot.mayChange;
+    }
+
     private void add(Object value) throws IOException {
         if (Content.isLeaf(value)) {
             held.add(value);
@@ -90,6 +105,7 @@ final class Snapshot {
         if (before != null) {
             return;
         }
+        mayChange |= value.getClass().isArray();
         if (value instanceof Object[] values) {
             addAll(values);
         } else if (value.getClass().isArray()) {
@@ -113,7 +129,9 @@ final class Snapshot {
         for (; CodeIdentity.isBeside(home, type); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
-                    add(read(field, value));
+                    Object part = read(field, value);
+                    mayChange |= !Modifier.isFinal(field.getModifiers()) || part instanceof Unknown;
+                    add(part);
                 }
             }
         }
@@ -134,6 +152,7 @@ final class Snapshot {
     }
 
     private void addShown(Object value) throws IOException {
+        mayChange = true;
         if (value instanceof Serializable && !CodeIdentity.isBeside(home, value.getClass())) {
             held.add(serialised(value));
         } else if (value instanceof Collection<?> values) {
