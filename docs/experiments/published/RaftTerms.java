@@ -1,4 +1,4 @@
-import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
@@ -10,12 +10,18 @@ import java.util.List;
  * begins the next term and votes for itself. One that is asked before that votes for whoever asked. Both restart their
  * timers. A result is the first leader that the server learns of; later terms may have other leaders.
  */
-public final class RaftTerms extends DecidingProcess<Integer, Pid> {
+public final class RaftTerms extends CoordinatedProcess<Integer, Pid> {
     private Pid candidate;
 
     @Override
     protected void init(Integer input) {
         candidate = id();
+    }
+
+    /** The candidate for which this server votes; in phase 0, the old leader. */
+    @Override
+    public Pid coord() {
+        return phase() == 0 ? inTurn(n() - 1) : candidate;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.earshot.experiments;
 
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param until when a setting may have fewer runs
  * @param x the key or argument along which plots are drawn
  * @param goal by which the values of x are ranked
+ * @param plot what the main plot shows
  * @param settings all combinations, with the last key varying fastest
  * @param origins hashes of the code and user files that the runs depend on, by the name that refers to them
  * @param instanceRows whether a row is written for each instance
@@ -36,7 +37,8 @@ public record Experiment(
         long seed,
         Optional<StoppingRule> until,
         GridAxis x,
-        LatencyStatistic goal,
+        Statistic goal,
+        PlotAxes plot,
         List<Setting> settings,
         Map<String, String> origins,
         boolean instanceRows) {

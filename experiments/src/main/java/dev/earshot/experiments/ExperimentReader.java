@@ -1,8 +1,8 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.HashMap;
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
@@ -33,6 +33,8 @@ final class ExperimentReader {
             "until",
             "x",
             "goal",
+            "plot-x",
+            "plot-y",
             "rows",
             Experiment.SOURCES,
             WarmUpRule.KEY);
@@ -110,7 +112,9 @@ final class ExperimentReader {
                 "",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
                 StoppingRule.ALLOWED);
-        LatencyStatistic goal = single("goal", "mean", LatencyStatistic::of, "mean, a quantile such as p99, or gap");
+        Statistic goal = single("goal", "mean", Statistic::of, Statistic.ALLOWED);
+        Optional<Statistic> plotX = plotAxis("plot-x");
+        Optional<Statistic> plotY = plotAxis("plot-y");
         Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
         warmsUpWithin =
                 WarmUpRule.WITHIN == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), this::warmUpRule, "before");
@@ -135,9 +139,14 @@ final class ExperimentReader {
                 until,
                 x,
                 goal,
+                new PlotAxes(plotX, plotY),
                 settings,
                 origins(settings),
                 rows);
+    }
+
+    private Optional<Statistic> plotAxis(String key) {
+        return single(key, "", text -> text.isEmpty() ? Optional.empty() : Optional.of(Statistic.of(text)), Statistic.ALLOWED);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */

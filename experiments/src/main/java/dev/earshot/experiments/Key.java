@@ -101,7 +101,7 @@ public enum Key {
             "load",
             "How instances follow each other",
             "sequential",
-            "sequential, window(20), or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where a step with the value 0 is a pause"),
+            "sequential, window(20), every(10ms) for arrivals at a fixed period, or rate(100/s) for arrivals at random, so many a second; in steps, rate(100/s) + rate(300/s)@2s..4s, where a step with the value 0 is a pause"),
     /** How many instances a run has. */
     INSTANCES("instances", "How many instances a run has", "1", "a whole number from 1 on"),
     /** How long one instance may wait. */

@@ -50,7 +50,7 @@ final class LoadNotation {
         if (!steps.isEmpty() && isPause(steps.lastEntry().getValue())) {
             throw new IllegalArgumentException("the last pause never ends, so give it an interval such as @2s..3s");
         }
-        return new Load(first.window(), first.rate(), steps);
+        return new Load(first.window(), first.rate(), first.period(), steps);
     }
 
     private static boolean isPause(Load step) {
@@ -74,6 +74,12 @@ final class LoadNotation {
         } else if (call.is("rate", 1)) {
             return new Load(
                     Integer.MAX_VALUE, FaultNotation.perSecond(call.values().get(0)));
+        } else if (call.is("every", 1)) {
+            long period = call.span(0, "period").toNanos();
+            if (period == 0) {
+                throw new IllegalArgumentException("the period must be above 0");
+            }
+            return Load.periodic(period);
         }
         throw text.contains("@")
                 ? new IllegalArgumentException("the first load begins at once, so leave out its @ and time")

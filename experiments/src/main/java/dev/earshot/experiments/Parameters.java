@@ -69,12 +69,23 @@ public record Parameters(
      *
      * @param window how many are under way at most; unlimited with a rate
      * @param rate how many arrive in a second; 0 if the next one comes when there is room
+     * @param period the nanoseconds from one arrival to the next; 0 unless they are all the same
      * @param steps the loads that take over, by their times in nanoseconds
      */
-    public record Load(int window, double rate, NavigableMap<Long, Load> steps) {
+    public record Load(int window, double rate, long period, NavigableMap<Long, Load> steps) {
         /** A load without steps. */
         public Load(int window, double rate) {
-            this(window, rate, Collections.emptyNavigableMap());
+            this(window, rate, 0, Collections.emptyNavigableMap());
+        }
+
+        /** A load that starts an instance every so many nanoseconds. */
+        static Load periodic(long period) {
+            return new Load(Integer.MAX_VALUE, 1e9 / (double) period, period, Collections.emptyNavigableMap());
+        }
+
+        /** Whether instances arrive at random, until its first step. */
+        public boolean isRandom() {
+            return rate > 0 && period == 0;
         }
 
         /** The step that holds at this time. */
@@ -88,16 +99,19 @@ public record Parameters(
             return Objects.requireNonNullElse(steps.higherKey(now), Long.MAX_VALUE);
         }
 
-        /** The time of the next arrival. Arrivals have no memory, so a wait that crosses a step is drawn again. */
+        /** The time of the next arrival. A periodic step begins with one. Random arrivals have no memory, so a wait that crosses a step is drawn again. */
         public long nextArrival(long now, RandomGenerator random) {
             long wait = at(now).rate() == 0 ? Long.MAX_VALUE : at(now).untilNext(random);
             long step = nextStep(now);
-            return wait < step - now ? now + wait : step == Long.MAX_VALUE ? step : nextArrival(step, random);
+            if (wait < step - now) {
+                return now + wait;
+            }
+            return step == Long.MAX_VALUE || at(step).period() > 0 ? step : nextArrival(step, random);
         }
 
         /** The time until the next arrival in nanoseconds, if instances arrive at a rate. */
         public long untilNext(RandomGenerator random) {
-            return Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
+            return period > 0 ? period : Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
         }
     }
 

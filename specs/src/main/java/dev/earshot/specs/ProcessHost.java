@@ -91,6 +91,21 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /**
+     * Gives what the process records from now on to the sink.
+     *
+     * @hidden
+     */
+    @Internal
+    public void recordTo(MeasureSink sink) {
+        RoundProcess<?, ?> it = process;
+        it.measures = sink;
+        if (joint != null) {
+            joint.one.recordTo(sink);
+            joint.two.recordTo(sink);
+        }
+    }
+
     /** The process itself. */
     public P process() {
         return process;

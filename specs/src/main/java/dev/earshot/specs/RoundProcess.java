@@ -1,5 +1,7 @@
 package dev.earshot.specs;
 
+import java.util.function.DoubleSupplier;
+import java.util.function.BooleanSupplier;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import java.lang.annotation.Documented;
@@ -91,6 +93,9 @@ public abstract class RoundProcess<I, O> {
     /** While {@code init} runs. */
     boolean initialising;
 
+    /** Null unless the process is one of a study's run. A copy that a monitor or a search executes has none. */
+    MeasureSink measures;
+
     /** Called by subclasses. */
     protected RoundProcess() {}
 
@@ -177,6 +182,56 @@ public abstract class RoundProcess<I, O> {
                             + "; toss it in update() and keep the outcome in a field");
         }
         return coins.toss(id, round);
+    }
+
+    /**
+     * Adds a number to a measure of a study, which reports the mean of its numbers. Call this in {@code init} or
+     * {@code update}, with a constant name and a lambda that only reads:
+     * {@code recordValue("heard", () -> in.size())}.
+     *
+     * <p>Only a study evaluates the lambda. Proofs and the identity of a deployed algorithm leave the call out.
+     *
+     * @since 0.10.0
+     */
+    public final void recordValue(String name, DoubleSupplier value) {
+        if (measures != null) {
+            record(name, () -> measures.recordValue(name, value.getAsDouble()));
+        }
+    }
+
+    /**
+     * Counts an event if the condition holds, as in {@code recordEvent("mistakes", () -> in.size() < n())}. A study
+     * reports the events per instance. The rules of {@link #recordValue} apply.
+     *
+     * @since 0.10.0
+     */
+    public final void recordEvent(String name, BooleanSupplier happened) {
+        if (measures != null) {
+            record(name, () -> measures.recordEvent(name, happened.getAsBoolean()));
+        }
+    }
+
+    private void record(String name, Runnable recording) {
+        boolean wasUpdating = updating;
+        boolean wasInitialising = initialising;
+        if (!wasUpdating && !wasInitialising) {
+            measures.refuse(name, "is recorded by code that may run any number of times; record it in init or update");
+            return;
+        }
+        // so the lambda cannot toss a coin
+        updating = false;
+        initialising = false;
+        try {
+            recording.run();
+        } catch (RuntimeException | AssertionError e) {
+            measures.refuse(
+                    name,
+                    "has no value in round " + (round + 1) + " of " + id + ", since its lambda threw "
+                            + e.getClass().getSimpleName() + ": " + ProtocolException.message(e));
+        } finally {
+            updating = wasUpdating;
+            initialising = wasInitialising;
+        }
     }
 
     private RoundProcess<I, O> bound() {

@@ -1,5 +1,8 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.report.Shortfall;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Question;
@@ -70,24 +73,34 @@ final class CompareCommand extends Question {
             names = "--goal",
             paramLabel = "STATISTIC",
             defaultValue = "mean",
-            description = "With p50, p90, p99, p99.9 or gap, only that figure is judged, besides decisions and claims;"
+            description = "With p50, p90, p99, p99.9, gap or measure:NAME, only that figure is judged, besides decisions and claims;"
                     + " gap is the longest gap between decisions (default: mean).")
     String goal = "mean";
 
     private Comparison withGoal(Comparison comparison) {
-        LatencyStatistic statistic = TuneCommand.statistic(goal);
+        Statistic statistic = TuneCommand.statistic(goal);
         Criterion criterion = Criterion.of(statistic)
                 .orElseThrow(() -> new InputException(
-                        "--goal " + goal + " cannot be compared; give mean, p50, p90, p99, p99.9 or gap"));
+                        "--goal " + goal + " cannot be compared; give mean, p50, p90, p99, p99.9, gap or a measure"));
         for (Compared one : comparison.settings()) {
-            boolean inFirst = one.first().sample(statistic).isPresent();
+            if (statistic instanceof Measure measure) {
+                requireMeasure(first, one.first(), measure);
+                requireMeasure(second, one.second(), measure);
+            }
+            boolean inFirst = one.first().estimate(statistic).isPresent();
             if (criterion != Criterion.MEAN
-                    && !(inFirst && one.second().sample(statistic).isPresent())) {
+                    && !(inFirst && one.second().estimate(statistic).isPresent())) {
                 throw new InputException((inFirst ? second : first) + " has runs without a " + statistic.words()
                         + ", since they are of an earlier release or ended within their warm-up; run that study again");
             }
         }
-        return comparison.withGoal(criterion);
+        return comparison.withGoal(statistic);
+    }
+
+    private static void requireMeasure(Path folder, ComparedRuns runs, Measure measure) {
+        Shortfall.ofGoal(measure, runs.measures()).ifPresent(lack -> {
+            throw new InputException("a setting of " + folder + " " + lack.what() + "; " + lack.remedy());
+        });
     }
 
     /** Two studies with one timeout each need name no rules, until their timeouts are compared. */
@@ -195,6 +208,10 @@ final class CompareCommand extends Question {
             setting.put("verdict", ComparisonText.verdict(one, worse, open).words());
             setting.put("better", words.isBetter(comparison, one, ComparisonText.verdict(one, worse, open)));
             setting.put("ratios", ratios);
+            if (comparison.statistic() instanceof Measure measure) {
+                setting.put("first_measure", Summary.data(one.first().estimate(measure).orElseThrow()));
+                setting.put("second_measure", Summary.data(one.second().estimate(measure).orElseThrow()));
+            }
             settings.add(setting);
         }
         data.put("settings", settings);

@@ -1,5 +1,7 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -78,7 +80,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                     millis(one.difference().shift()),
                     one.difference().delta(),
                     one.difference().p()));
-            text.append(ofAllInstances(one));
+            text.append(ofAllInstances(one, comparison.statistic()));
             Map<Criterion, CostRatio> ratios = comparison.ratios(one);
             String shown = ratios.entrySet().stream()
                     .filter(it -> it.getKey() == comparison.goal()
@@ -86,7 +88,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                             || criteria.contains(it.getKey())
                             || (it.getValue().equals(open.get(one))
                                     && it.getValue().verdict(threshold) == Verdict.CANNOT_TELL))
-                    .map(it -> name(it.getKey()) + " " + it.getValue().text())
+                    .map(it -> name(comparison, it.getKey()) + " " + it.getValue().text())
                     .collect(Collectors.joining(", "));
             boolean byRatio =
                     criteria.isEmpty() ? !one.endsHanging() : criteria.stream().anyMatch(ratios::containsKey);
@@ -97,9 +99,9 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
             criteria.forEach(criterion -> text.append("          ")
                     .append(criterion.words())
                     .append(": ")
-                    .append(figure(one.first(), criterion))
+                    .append(figure(one.first(), criterion, comparison.statistic()))
                     .append(" -> ")
-                    .append(figure(one.second(), criterion))
+                    .append(figure(one.second(), criterion, comparison.statistic()))
                     .append('\n'));
             unranked(one).forEach(line -> text.append(line.indent(10)));
             help(one).forEach(line -> text.append(line.indent(10)));
@@ -171,16 +173,23 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                 .toList());
     }
 
-    private static String name(Criterion criterion) {
+    private static String name(Comparison comparison, Criterion criterion) {
+        if (criterion == Criterion.MEASURE) {
+            return comparison.statistic().name();
+        }
         return criterion
                 .statistic()
                 .map(LatencyStatistic::name)
                 .orElse(criterion == Criterion.MEDIAN ? "run medians" : "time per decision");
     }
 
-    private static String ofAllInstances(Compared one) {
+    private static String ofAllInstances(Compared one, Statistic goal) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "longest gap", "decisions/s"));
+        rows.add(new ArrayList<>(
+                List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "longest gap", "decisions/s")));
+        if (goal instanceof Measure) {
+            rows.get(0).add(ExperimentAnswer.heading(goal));
+        }
         for (ComparedRuns runs : List.of(one.first(), one.second())) {
             List<String> row = new ArrayList<>(List.of(rows.size() == 1 ? "first" : "second"));
             LatencyStatistic.REPORTED.forEach(statistic -> row.add(runs.pool()
@@ -191,6 +200,9 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                     .map(gaps -> ExperimentAnswer.LATENCY.estimate(gaps, LatencyStatistic.GAP))
                     .orElse("-"));
             row.add(Double.isNaN(runs.throughput()) ? "-" : NumberText.number(runs.throughput()));
+            if (goal instanceof Measure) {
+                row.add(runs.estimate(goal).map(ExperimentAnswer.LATENCY::interval).orElse("-"));
+            }
             rows.add(row);
         }
         return ExperimentAnswer.table(rows).indent(10);
@@ -241,7 +253,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                         + " of its instances");
     }
 
-    private static String figure(ComparedRuns sample, Criterion criterion) {
+    private static String figure(ComparedRuns sample, Criterion criterion, Statistic goal) {
         return switch (criterion) {
             case MEDIAN -> "median over runs " + millis(sample.median());
             case TAIL -> "p90 over runs " + millis(sample.tail());
@@ -250,6 +262,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                 LatencyStatistic statistic = criterion.statistic().orElseThrow();
                 yield ExperimentAnswer.LATENCY.estimate(sample.sample(statistic).orElseThrow(), statistic) + " ms";
             }
+            case MEASURE -> ExperimentAnswer.LATENCY.estimate(sample.estimate(goal).orElseThrow());
             case THROUGHPUT -> NumberText.number(sample.throughput()) + "/s";
             case DECIDED -> NumberText.percent(sample.decided());
             case REFUTED -> sample.refuted() + " of " + Words.count(sample.runs(), "run");

@@ -1,5 +1,8 @@
 package dev.earshot.cli.experiment;
 
+import java.util.function.Function;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
@@ -172,15 +175,13 @@ record ExperimentAnswer(
         header.addAll(List.of("runs", "decided"));
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
-        LatencyStatistic goal = summary.experiment().goal();
-        boolean someGaps = summary.settings().stream().anyMatch(SettingSummary::hasGaps) && !goal.isGap();
+        Statistic goal = summary.experiment().goal();
+        boolean someGaps = summary.settings().stream().anyMatch(SettingSummary::hasGaps) && !goal.equals(LatencyStatistic.GAP);
         if (someGaps) {
             header.add(LatencyStatistic.GAP.words());
         }
-        boolean otherGoal = !goal.equals(LatencyStatistic.MEAN);
-        if (otherGoal) {
-            header.add(heading(goal));
-        }
+        List<Statistic> asked = askedStatistics();
+        asked.forEach(statistic -> header.add(heading(statistic)));
         header.addAll(List.of("median rounds", "median messages", "algorithm + signals + notices", "decisions/s"));
         boolean someOverridden =
                 summary.origins().overridden() > summary.origins().fellBack();
@@ -222,11 +223,8 @@ record ExperimentAnswer(
                         .map(gaps -> LATENCY.estimate(gaps, LatencyStatistic.GAP))
                         .orElse(""));
             }
-            if (otherGoal) {
-                row.add(setting.sample(goal)
-                        .map(sample -> LATENCY.interval(sample, goal))
-                        .orElse(""));
-            }
+            asked.forEach(statistic ->
+                    row.add(setting.estimate(statistic).map(LATENCY::interval).orElse("")));
             for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
                         .map(it -> NumberText.number(it.estimate()))
@@ -268,16 +266,34 @@ record ExperimentAnswer(
                 + origins() + folder.map(this::files).orElse("");
     }
 
+    /** What gets a column with an interval, beside the mean: the goal, the axes of the plot, and the study's own measures. */
+    private List<Statistic> askedStatistics() {
+        return Stream.<Stream<? extends Statistic>>of(
+                        Stream.of(summary.experiment().goal()),
+                        summary.experiment().plot().named(),
+                        summary.measures().stream().filter(it -> !it.isBuiltIn()))
+                .<Statistic>flatMap(Function.identity())
+                .filter(it -> !it.equals(LatencyStatistic.MEAN))
+                .distinct()
+                .toList();
+    }
+
     private String files(Path written) {
         return "  report:  " + written.resolve("report.html") + "\n"
+                + (summary.experiment().plot().named().findAny().isPresent()
+                        ? "  figure:  " + written.resolve("plots").resolve("main.svg") + "\n"
+                        : "")
                 + (summary.experiment().instanceRows() && summary.lacking().isEmpty()
                         ? "  rows:    " + written.resolve(InstanceCsv.FILE) + "\n"
                         : "");
     }
 
     /** The heading of a column with the statistic and its interval. */
-    static String heading(LatencyStatistic statistic) {
-        return (statistic.isGap() ? statistic.words() : "latency " + statistic.name()) + " [95 %], ms";
+    static String heading(Statistic statistic) {
+        if (statistic instanceof Measure measure) {
+            return measure.label() + " [95 %]";
+        }
+        return (statistic.equals(LatencyStatistic.GAP) ? statistic.words() : "latency " + statistic.name()) + " [95 %], ms";
     }
 
     private String rankings() {

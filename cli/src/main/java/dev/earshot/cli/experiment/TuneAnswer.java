@@ -1,5 +1,6 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
@@ -19,8 +20,8 @@ import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
-import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.verifier.verdict.account.OverallOutcome;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.NullMarked;
 final class TuneAnswer {
     private final Key key;
     private final TuningRange range;
-    private final LatencyStatistic goal;
+    private final Statistic goal;
     private final double within;
     private final StringBuilder text = new StringBuilder();
     private final List<Tuner.Result> results = new ArrayList<>();
@@ -50,7 +51,7 @@ final class TuneAnswer {
     private final Set<Key> varied = EnumSet.noneOf(Key.class);
     private OverallOutcome outcome = OverallOutcome.HOLDS;
 
-    TuneAnswer(Key key, TuningRange range, LatencyStatistic goal, double within) {
+    TuneAnswer(Key key, TuningRange range, Statistic goal, double within) {
         this.key = key;
         varied.add(key);
         this.range = range;
@@ -120,9 +121,9 @@ final class TuneAnswer {
         return words.toString();
     }
 
-    private PooledLatencies ofWinner(Tuner.Result result) {
+    private Estimate ofWinner(Tuner.Result result) {
         return Objects.requireNonNull(result.points().get(result.winner().orElseThrow()))
-                .sample(goal)
+                .estimate(goal)
                 .orElseThrow();
     }
 
@@ -134,8 +135,7 @@ final class TuneAnswer {
                         range.text(point),
                         "" + it.runs().size(),
                         NumberText.percent(it.decided().orElseThrow().estimate()),
-                        it.sample(goal)
-                                .map(pool -> ExperimentAnswer.LATENCY.interval(pool, goal))
+                        it.estimate(goal).map(ExperimentAnswer.LATENCY::interval)
                                 .orElse(""),
                         ratio(result, point).map(CostRatio::text).orElse(""),
                         standing(result, point, it))));
@@ -174,12 +174,15 @@ final class TuneAnswer {
                 + "; try another range, or raise limit";
     }
 
+    private String better() {
+        return goal.isTime() ? "faster" : "better";
+    }
+
     private List<String> verdict(Tuner.Result result) {
         List<String> lines = new ArrayList<>(LatencyText.legend(
                 result.points().values().stream()
-                        .flatMap(it -> it.sample(goal).stream())
-                        .toList(),
-                List.of(goal)));
+                        .flatMap(it -> it.estimate(goal).stream())
+                        .toList()));
         if (result.winner().isEmpty()) {
             lines.add("no winner: " + whyNoWinner(result));
             return lines;
@@ -190,10 +193,10 @@ final class TuneAnswer {
             CostRatio ratio = ratio(result, winner).orElseThrow();
             int rivals = result.ratios().size() - judged(result, Verdict.WORSE).size();
             String why = ratio.verdict(within) != Verdict.AS_GOOD
-                    ? "another value may be faster by more than " + percent
-                    : ofWinner(result).hasTooFew(goal)
+                    ? "another value may be " + better() + " by more than " + percent
+                    : ofWinner(result).hasTooFew()
                             ? "it has too few samples for " + goal.name()
-                            : "a faster value may lie between those tried";
+                            : "a " + better() + " value may lie between those tried";
             OptionalLong each = ratio.runsNeeded(within);
             lines.add("cannot tell: " + range.text(winner) + " leads, but " + why + "; "
                     + (each.isPresent()
@@ -203,7 +206,7 @@ final class TuneAnswer {
         }
         List<Double> good = judged(result, Verdict.AS_GOOD);
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
-                + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed within " + percent
+                + ExperimentAnswer.LATENCY.interval(ofWinner(result)) + goal.unit(" ") + ", confirmed within " + percent
                 + (result.ratios().size() == result.points().size()
                         ? " of every value tried"
                         : " of every value whose runs finish"));
@@ -248,11 +251,15 @@ final class TuneAnswer {
         data.put("value", setting.setting().texts().getOrDefault(key, ""));
         data.put("runs", setting.runs().size());
         data.put("decided", setting.decided().orElseThrow().estimate());
-        setting.sample(goal)
-                .ifPresent(pool -> data.put(goal.isGap() ? "longest_gap_ns" : "latency_ns", Summary.data(pool, goal)));
+        setting.estimate(goal).ifPresent(it -> data.put(member(), Summary.data(it)));
         Optional.ofNullable(ToldResults.data(setting.origins())).ifPresent(origins -> data.put("origins", origins));
         ratio(result, point).ifPresent(ratio -> data.put("ratio", CompareCommand.data(ratio, within)));
         return data;
+    }
+
+    /** What the data calls the figure of the goal. */
+    private String member() {
+        return goal instanceof LatencyStatistic latency ? (latency.isGap() ? "longest_gap_ns" : "latency_ns") : "measure";
     }
 
     /** A search in which a claim was false has no winner, but another search of that protocol may have one. */

@@ -15,7 +15,7 @@ import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.SweptArgument;
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.runtime.core.RefusedException;
@@ -66,7 +66,7 @@ final class TuneCommand extends Question {
             paramLabel = "STATISTIC",
             defaultValue = "mean",
             description =
-                    "What to minimise: mean, a quantile such as p99, or gap for the longest gap between decisions."
+                    "What to minimise: mean, a quantile such as p99, gap for the longest gap between decisions, or measure:NAME."
                             + " The file's goal replaces the default (default: mean).")
     String goal = "mean";
 
@@ -104,11 +104,11 @@ final class TuneCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        LatencyStatistic chosen = statistic(goal);
+        Statistic chosen = statistic(goal);
         StudyText text = StudyText.read(console, file, settings);
         Experiment whole = ExperimentLoader.read(console, classPath, text);
         SettingOptions.noteFilesRead(console, whole);
-        LatencyStatistic statistic =
+        Statistic statistic =
                 spec.commandLine().getParseResult().hasMatchedOption("--goal") ? chosen : whole.goal();
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
         int budget = budget(whole);
@@ -181,9 +181,9 @@ final class TuneCommand extends Question {
         return runs;
     }
 
-    static LatencyStatistic statistic(String goal) {
+    static Statistic statistic(String goal) {
         try {
-            return LatencyStatistic.of(goal);
+            return Statistic.of(goal);
         } catch (IllegalArgumentException e) {
             throw new InputException("--goal " + e.getMessage(), e);
         }

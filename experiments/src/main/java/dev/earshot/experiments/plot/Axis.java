@@ -14,6 +14,10 @@ import java.util.Locale;
  */
 record Axis(double low, double high, double first, double last, boolean logarithmic) {
     private static final double[] STEPS = {1, 2, 5, 10};
+    /** An axis begins at 0 if that leaves at most this part of it empty. */
+    private static final double NEAR = 0.2;
+    /** It also does if its values differ by less than this part, which its labels could not show. */
+    private static final double FLAT = 1e-3;
 
     Axis {
         if (!(low < high) || logarithmic && !(low > 0)) {
@@ -26,7 +30,8 @@ record Axis(double low, double high, double first, double last, boolean logarith
         if (logarithmic) {
             return new Axis(least / 1.15, most * 1.15, first, last, true);
         }
-        double low = least >= 0 ? 0 : least - 0.05 * (most - least);
+        boolean isZeroNear = least >= 0 && (least <= NEAR * most || most - least <= FLAT * most);
+        double low = isZeroNear ? 0 : least - 0.06 * (most - least);
         return new Axis(low, most > low ? most + 0.06 * (most - low) : low + 1, first, last, false);
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.plot;
 
+import java.util.DoubleSummaryStatistics;
 import dev.earshot.experiments.plot.PlotPanel.Series;
 import dev.earshot.runtime.text.CsvCell;
 import java.math.BigDecimal;
@@ -38,6 +39,9 @@ public final class Plot {
     private String yAxisName;
     private final Map<String, List<Series>> panels = new LinkedHashMap<>();
     private final List<CsvLine> csvLines = new ArrayList<>();
+    /** What a reader must know even where the title is left out. */
+    private final List<String> caveats = new ArrayList<>();
+
     private List<String> categories = List.of();
     private boolean logX;
     private boolean logY;
@@ -56,8 +60,15 @@ public final class Plot {
      * A value and the bounds of its interval, which may be infinite.
      *
      * @param mark a sign beside it, which the subtitle explains; may be empty
+     * @param left the lower bound of x; x itself if that is exact
+     * @param right its upper bound
      */
-    public record Point(double x, double y, double low, double high, String mark) {
+    public record Point(double x, double y, double low, double high, String mark, double left, double right) {
+        /** A value at an exact x. */
+        public Point(double x, double y, double low, double high, String mark) {
+            this(x, y, low, high, mark, x, x);
+        }
+
         /** A value without a mark. */
         public Point(double x, double y, double low, double high) {
             this(x, y, low, high, "");
@@ -66,6 +77,11 @@ public final class Plot {
         /** A value without an interval. */
         public Point(double x, double y) {
             this(x, y, y, y);
+        }
+
+        /** The same, where x has these bounds. */
+        public Point between(double least, double most) {
+            return new Point(x, y, low, high, mark, least, most);
         }
     }
 
@@ -108,6 +124,12 @@ public final class Plot {
         return this;
     }
 
+    /** Adds what the marks mean, or what is missing. These texts follow the subtitles. */
+    public Plot noting(List<String> texts) {
+        caveats.addAll(texts);
+        return this;
+    }
+
     /** Values hold up to the next point. */
     public Plot inSteps() {
         steps = true;
@@ -145,7 +167,11 @@ public final class Plot {
 
     /** The title, and then the subtitles. */
     public List<String> titles() {
-        return List.of(title.split(SUBTITLE, -1));
+        return Stream.concat(Stream.of(title.split(SUBTITLE, -1)), caveatLine().stream()).toList();
+    }
+
+    private List<String> caveatLine() {
+        return caveats.isEmpty() ? List.of() : List.of(String.join("; ", caveats));
     }
 
     /** Whether there is nothing to draw. */
@@ -156,7 +182,13 @@ public final class Plot {
     /** The plot as an SVG document. */
     public String svg() {
         int width = widened(WIDTH);
-        return picture(width, svg -> draw(svg, width));
+        return picture(width, svg -> draw(svg, width, titles(), true));
+    }
+
+    /** The same for a paper, which has a caption of its own. Only the {@linkplain #noting caveats} are written above it. */
+    public String svgWithoutTitle() {
+        int width = widened(WIDTH);
+        return picture(width, svg -> draw(svg, width, caveatLine(), false));
     }
 
     /** Each panel as an SVG document without the titles, of at least this width, for a page to arrange. */
@@ -183,8 +215,9 @@ public final class Plot {
 
     /** The points as CSV, in the units of the axes. */
     public String csv() {
-        StringBuilder text =
-                new StringBuilder("panel,line," + CsvCell.of(xLabel) + "," + CsvCell.of(yLabel) + ",low,high\n");
+        boolean boundsX = points().anyMatch(it -> it.left != it.right);
+        StringBuilder text = new StringBuilder("panel,line," + CsvCell.of(xLabel) + "," + CsvCell.of(yLabel)
+                + ",low,high" + (boundsX ? ",x_low,x_high\n" : "\n"));
         csvLines.forEach(row -> measured(row.line())
                 .forEach(it -> text.append(String.join(
                                 ",",
@@ -194,6 +227,7 @@ public final class Plot {
                                 plain(it.y),
                                 plain(it.low),
                                 plain(it.high)))
+                        .append(boundsX ? "," + plain(it.left) + "," + plain(it.right) : "")
                         .append('\n')));
         return text.toString();
     }
@@ -205,12 +239,12 @@ public final class Plot {
     }
 
     /** Gives the height that it took. */
-    private double draw(Svg svg, int width) {
+    private double draw(Svg svg, int width, List<String> parts, boolean hasTitle) {
         double bottom = 2;
-        List<String> parts = titles();
         for (int i = 0; i < parts.size(); i++) {
-            double size = i == 0 ? TITLE_SIZE * TextWidths.BOLD : TextWidths.SIZE;
-            String style = i == 0 ? "font-size=\"" + TITLE_SIZE + "\" font-weight=\"600\" " : "";
+            boolean isTitle = hasTitle && i == 0;
+            double size = isTitle ? TITLE_SIZE * TextWidths.BOLD : TextWidths.SIZE;
+            String style = isTitle ? "font-size=\"" + TITLE_SIZE + "\" font-weight=\"600\" " : "";
             for (String line : TextWidths.wrap(parts.get(i), size, width - 2.0 * MARGIN)) {
                 bottom += 18;
                 svg.text(MARGIN, bottom, "start", style + "fill=\"#1d2126\"", line);
@@ -252,14 +286,16 @@ public final class Plot {
         if (!categories.isEmpty()) {
             return new Axis(-0.5, categories.size() - 0.5, left, right, false);
         }
-        double least = points().mapToDouble(Point::x).min().orElseThrow();
-        double most = points().mapToDouble(Point::x).max().orElseThrow();
-        return Axis.around(least, most, left, right, logX && least > 0);
+        boolean positive = logX && points().allMatch(p -> p.x > 0);
+        DoubleSummaryStatistics values = points().flatMapToDouble(p -> DoubleStream.of(p.x, p.left, p.right))
+                .filter(value -> Double.isFinite(value) && (value > 0 || !positive))
+                .summaryStatistics();
+        return Axis.around(values.getMin(), values.getMax(), left, right, positive);
     }
 
     private Axis yAxis() {
-        // a bar that reaches 0 is cut off, and does not make the axis linear
-        boolean positive = logY && points().allMatch(p -> p.y > 0);
+        // a bar that reaches 0 is cut off, and does not make the axis linear; nor does a 0 with a bar above it
+        boolean positive = logY && points().allMatch(p -> p.y > 0 || (p.y == 0 && p.high > 0 && Double.isFinite(p.high)));
         double[] values = points().flatMapToDouble(p -> DoubleStream.of(p.y, p.low, p.high))
                 .filter(Double::isFinite)
                 .filter(value -> value > 0 || !positive)
@@ -270,6 +306,10 @@ public final class Plot {
             return logY && least > 0
                     ? new Axis(Math.min(least, top.get() / 2) / 1.15, top.get() * 1.15, 1, 0, true)
                     : new Axis(0, top.get() * 1.03, 1, 0, false);
+        }
+        if (positive && points().anyMatch(p -> p.y == 0)) {
+            // room for the bar of a 0, which stands on the axis
+            least /= 3;
         }
         return Axis.around(least, most, 1, 0, logY && least > 0);
     }

@@ -180,9 +180,9 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
     }
 
     private void draw(Svg svg, Series one, int index, Axis y) {
-        // bars of different lines beside each other
+        // the bars of one category stand beside each other; a number is drawn where it is
         double apart = frame.categories().isEmpty()
-                ? 2.5
+                ? 0
                 : Math.min(12, frame.width() / frame.categories().size() / (series.size() + 1));
         double shift = frame.steps() ? 0 : (index - (series.size() - 1) / 2.0) * apart;
         // a curve has a marker now and then, which tells it from the others in grey
@@ -204,8 +204,12 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
                 broken = true;
                 continue;
             }
-            double py = y.at(point.y());
-            if (broken || !frame.categories().isEmpty()) {
+            boolean isBelowAxis = y.logarithmic() && point.y() == 0;
+            double py = isBelowAxis ? y.first() : y.at(point.y());
+            if (isBelowAxis) {
+                svg.text(px + 6, py - 4, "start", "fill=\"" + one.style().colour() + "\"", "0");
+            }
+            if (broken || isBelowAxis || !frame.categories().isEmpty()) {
                 path.append("M");
             } else if (frame.steps()) {
                 path.append("H").append(Svg.number(px)).append("L");
@@ -213,10 +217,11 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
                 path.append("L");
             }
             path.append(Svg.number(px)).append(' ').append(Svg.number(py));
-            broken = false;
+            broken = isBelowAxis;
             if (!frame.steps() || px >= nextMarker) {
                 nextMarker = px + MARKER_DISTANCE;
                 bar(svg, point, px, one.style(), y);
+                crossBar(svg, point, py, one.style());
                 one.style().marker(svg, px, py);
                 mark(svg, point, px, py, one.style());
             }
@@ -244,6 +249,14 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
         }
         if (Double.isFinite(point.high())) {
             svg.line(px - 3, to, px + 3, to, style);
+        }
+    }
+
+    /** The interval of x, if it has one. */
+    private void crossBar(Svg svg, Point point, double py, LineStyle line) {
+        if (point.left() < point.right() && Double.isFinite(point.right() - point.left())) {
+            Axis x = frame.x();
+            svg.line(x.at(Math.max(x.low(), point.left())), py, x.at(point.right()), py, line.solid(1.2));
         }
     }
 

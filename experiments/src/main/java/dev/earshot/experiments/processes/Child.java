@@ -1,5 +1,6 @@
 package dev.earshot.experiments.processes;
 
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Parameters;
@@ -55,7 +56,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     /** Those drawn so far; the parent names them by their indices. */
     private final List<Incident> incidents = new ArrayList<>();
 
-    private final MessageMeter meter = new MessageMeter(timeout -> {});
+    private final MessageMeter meter = new MessageMeter(MeasureRecipient.NOBODY);
     private final History<P> history;
     private final OutputStream file;
     private Member<?, ?> member;

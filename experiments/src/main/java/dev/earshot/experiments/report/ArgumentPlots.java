@@ -5,7 +5,7 @@ import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.plot.Plot.Point;
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,15 +55,15 @@ final class ArgumentPlots {
         if (panels.size() > MAX_PANELS || panels.values().stream().anyMatch(lines -> lines.size() > LineStyle.COUNT)) {
             return Optional.empty();
         }
-        LatencyStatistic goal = experiment.goal();
+        Statistic goal = experiment.goal();
         Plot plot = new Plot(
                         "The " + goal.words() + " along " + argument.name() + " · bars are 95 % confidence intervals"
                                 + (summary.settings().stream().anyMatch(Ranking::violates)
                                         ? "; ! " + Ranking.VIOLATES
                                         : ""),
                         AxisValues.heading(argument),
-                        "ms")
-                .namingY(goal.words() + " in ms");
+                        Plots.column(goal))
+                .namingY(Plots.axis(goal));
         panels.forEach((panel, lines) -> {
             List<String> names = List.copyOf(lines.keySet());
             lines.forEach((name, settings) ->
@@ -76,7 +76,7 @@ final class ArgumentPlots {
         return argument.valueIn(setting.setting()).isEmpty();
     }
 
-    private static List<Point> points(List<SettingSummary> line, GridAxis argument, LatencyStatistic goal) {
+    private static List<Point> points(List<SettingSummary> line, GridAxis argument, Statistic goal) {
         List<Point> points = new ArrayList<>();
         for (SettingSummary setting : line) {
             List<String> places =

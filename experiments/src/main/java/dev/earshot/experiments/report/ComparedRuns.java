@@ -1,5 +1,8 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -44,6 +47,7 @@ public final class ComparedRuns {
 
     private final Optional<PooledLatencies> pool;
     private final Optional<PooledLatencies> gaps;
+    private final SettingMeasures measures;
     private final Optional<Shortfall> shortfall;
     private final boolean hasLengths;
     private final boolean mayStall;
@@ -110,6 +114,7 @@ public final class ComparedRuns {
         this.onlyPooled = runs.onlyPooled;
         this.pool = runs.instances.pool();
         this.gaps = runs.instances.gaps();
+        this.measures = runs.instances.measures();
         this.mayStall = runs.instances.mayStall();
         this.watched = runs.watched;
         this.finished = runs.finished;
@@ -149,6 +154,16 @@ public final class ComparedRuns {
     /** The sample that the statistic is taken of; empty if the runs lack it. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps : pool;
+    }
+
+    /** What they have recorded. */
+    public SettingMeasures measures() {
+        return measures;
+    }
+
+    /** What they say of the statistic; empty if they lack it. */
+    public Optional<Estimate> estimate(Statistic statistic) {
+        return measures.estimate(statistic, this::sample);
     }
 
     /** Why they do not show what their study asks; empty if they do. */

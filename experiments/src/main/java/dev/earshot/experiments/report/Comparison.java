@@ -1,5 +1,7 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.StallCauses;
@@ -39,11 +41,14 @@ import java.util.stream.Stream;
  * @param settings those that both have
  * @param allFirst the runs of each setting of the first one, also if the second lacks it
  * @param allSecond those of the second one
- * @param goal what must be as good; beside any other than the mean, no further latency and no throughput is judged
+ * @param statistic what must be as good; beside any other than the mean, no further latency and no throughput is judged
  */
 public record Comparison(
-        List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond, Criterion goal) {
+        List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond, Statistic statistic) {
     private static final double RISK = 0.05;
+    /** Among so many criteria the risk of those beside the mean is divided. A measure is judged only as the goal. */
+    private static final int CRITERIA = Criterion.values().length - 1;
+
     private static final Set<Criterion> OF_SINGLE_RUNS =
             Set.of(Criterion.MEDIAN, Criterion.TAIL, Criterion.TAIL_WITHIN);
 
@@ -121,12 +126,17 @@ public record Comparison(
                         new Compared(setting, sample, other, Difference.between(sample.latencies, other.latencies)));
             }
         });
-        return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()), Criterion.MEAN);
+        return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()), LatencyStatistic.MEAN);
     }
 
-    /** The same results, judged by a criterion that has a {@linkplain Criterion#statistic statistic}. */
-    public Comparison withGoal(Criterion other) {
+    /** The same results, judged by a statistic that has a {@link Criterion}. */
+    public Comparison withGoal(Statistic other) {
         return new Comparison(settings, allFirst, allSecond, other);
+    }
+
+    /** The criterion that compares the {@link #statistic}. */
+    public Criterion goal() {
+        return Criterion.of(statistic).orElseThrow();
     }
 
     /** How many settings only the first one has. */
@@ -165,7 +175,7 @@ public record Comparison(
         List<Question> byP = questions(threshold);
         double risk = RISK / byP.size();
         byP.removeIf(question -> OF_SINGLE_RUNS.contains(question.criterion())
-                && (goal != Criterion.MEAN
+                && (goal() != Criterion.MEAN
                         || question.setting().first().onlyPooled
                         || question.setting().second().onlyPooled));
         settings.stream()
@@ -214,7 +224,7 @@ public record Comparison(
             }
             ratios(one).forEach((criterion, ratio) -> {
                 boolean matters =
-                        criterion == goal || !one.isPooled() || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
+                        criterion == goal() || !one.isPooled() || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
                 boolean hangs =
                         !one.second().finished().suffice() && !one.second().repeats(one.first());
                 if (hasTooFewRuns(one, risk) || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
@@ -235,23 +245,27 @@ public record Comparison(
      */
     public Map<Criterion, CostRatio> ratios(Compared one) {
         double risk = CostRatio.RISK / settings.size();
-        Map<Criterion, CostRatio> ratios = goal == Criterion.MEAN ? ofAllFigures(one, risk) : ofGoal(one, risk);
-        if (one.second().repeats(one.first())) {
+        Map<Criterion, CostRatio> ratios = goal() == Criterion.MEAN ? ofAllFigures(one, risk) : ofGoal(one, risk);
+        // the same runs have other measures if the code that records them was edited
+        if (one.second().repeats(one.first()) && (goal() != Criterion.MEASURE || haveEqualGoals(one))) {
             ratios.replaceAll((criterion, ratio) -> CostRatio.SAME);
         }
         return ratios;
     }
 
+    private boolean haveEqualGoals(Compared one) {
+        return one.first().estimate(statistic).map(Estimate::value).equals(one.second().estimate(statistic).map(Estimate::value));
+    }
+
     private Map<Criterion, CostRatio> ofGoal(Compared one, double risk) {
-        LatencyStatistic statistic = goal.statistic().orElseThrow();
-        PooledLatencies first = one.first().sample(statistic).orElseThrow();
-        PooledLatencies second = one.second().sample(statistic).orElseThrow();
-        return new EnumMap<>(Map.of(goal, second.over(first, statistic, risk)));
+        Estimate first = one.first().estimate(statistic).orElseThrow();
+        Estimate second = one.second().estimate(statistic).orElseThrow();
+        return new EnumMap<>(Map.of(goal(), second.over(first, risk)));
     }
 
     private static Map<Criterion, CostRatio> ofAllFigures(Compared one, double risk) {
         Map<Criterion, CostRatio> ratios = new EnumMap<>(Criterion.class);
-        double lesser = risk / Criterion.values().length;
+        double lesser = risk / CRITERIA;
         if (!Double.isNaN(one.first().throughput() + one.second().throughput())) {
             ratios.put(
                     Criterion.THROUGHPUT,

@@ -1,10 +1,10 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
-import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Estimate;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,17 +26,17 @@ public final class ComparisonWithBest {
     private ComparisonWithBest() {}
 
     /** The setting with the lowest estimate, and of equals the first; empty if none finishes. */
-    public static Optional<SettingSummary> of(List<SettingSummary> settings, LatencyStatistic by) {
+    public static Optional<SettingSummary> of(List<SettingSummary> settings, Statistic by) {
         return settings.stream()
                 .filter(it -> Double.isFinite(score(it, by)))
                 .min(Comparator.comparingDouble(it -> score(it, by)));
     }
 
     /** What a setting is ranked by; infinite if it is left out. */
-    public static double score(SettingSummary setting, LatencyStatistic by) {
-        return setting.sample(by)
-                .filter(pool -> setting.finishes())
-                .map(pool -> pool.estimate(by))
+    public static double score(SettingSummary setting, Statistic by) {
+        return setting.estimate(by)
+                .filter(any -> setting.finishes())
+                .map(Estimate::value)
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
@@ -57,19 +57,21 @@ public final class ComparisonWithBest {
     }
 
     /** The ratio of each setting that finishes to the fastest. */
-    static Map<Setting, CostRatio> ratios(List<SettingSummary> settings, LatencyStatistic by, double tolerance) {
+    static Map<Setting, CostRatio> ratios(List<SettingSummary> settings, Statistic by, double tolerance) {
         List<SettingSummary> deciding =
                 settings.stream().filter(it -> Double.isFinite(score(it, by))).toList();
         Map<Setting, CostRatio> ratios = new LinkedHashMap<>();
-        BiFunction<PooledLatencies, PooledLatencies, CostRatio> over =
-                (a, b) -> a.over(b, by, CostRatio.RISK / Math.max(1, deciding.size() - 1));
-        of(settings, by).flatMap(it -> it.sample(by)).ifPresent(leader -> {
-            List<PooledLatencies> rivals = deciding.stream()
-                    .flatMap(it -> it.sample(by).stream())
+        BiFunction<Estimate, Estimate, CostRatio> over =
+                (a, b) -> a.over(b, CostRatio.RISK / Math.max(1, deciding.size() - 1));
+        // one object for each setting, since the leader is found among the rivals
+        Map<Setting, Estimate> estimates = new LinkedHashMap<>();
+        deciding.forEach(it -> estimates.put(it.setting(), it.estimate(by).orElseThrow()));
+        estimates.values().stream().min(Comparator.comparingDouble(Estimate::value)).ifPresent(leader -> {
+            List<Estimate> rivals = estimates.values().stream()
                     .filter(it -> over.apply(it, leader).verdict(tolerance) != Verdict.WORSE)
-                    .sorted(Comparator.comparingDouble(it -> it.estimate(by)))
+                    .sorted(Comparator.comparingDouble(Estimate::value))
                     .toList();
-            deciding.forEach(it -> ratios.put(it.setting(), ratio(it.sample(by).orElseThrow(), leader, rivals, over)));
+            estimates.forEach((setting, it) -> ratios.put(setting, ratio(it, leader, rivals, over)));
         });
         return ratios;
     }

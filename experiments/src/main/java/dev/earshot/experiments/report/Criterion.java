@@ -1,5 +1,7 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +31,9 @@ public enum Criterion {
     /** All decisions over all the time. */
     THROUGHPUT("lower throughput"),
     /** The longest gap between decisions. It is judged only where it is the goal. */
-    GAP(LatencyStatistic.GAP);
+    GAP(LatencyStatistic.GAP),
+    /** The measure that is the goal. */
+    MEASURE("higher measure");
 
     private final String words;
     private final LatencyStatistic statistic;
@@ -50,7 +54,10 @@ public enum Criterion {
     }
 
     /** The one that compares this statistic. */
-    public static Optional<Criterion> of(LatencyStatistic statistic) {
+    public static Optional<Criterion> of(Statistic statistic) {
+        if (statistic instanceof Measure) {
+            return Optional.of(MEASURE);
+        }
         return Stream.of(values()).filter(it -> statistic.equals(it.statistic)).findFirst();
     }
 

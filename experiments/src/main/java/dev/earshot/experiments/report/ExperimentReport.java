@@ -48,17 +48,17 @@ public final class ExperimentReport {
                     .forEach(claim);
             OutdatedPlots.delete(folder, claim);
             for (Map.Entry<String, Plot> plot : plots.entrySet()) {
-                save(plot.getValue(), pictures, plot.getKey());
+                save(plot.getValue(), plot.getValue().svg(), pictures, plot.getKey());
             }
-            save(main, pictures, "main");
+            save(main, main.svgWithoutTitle(), pictures, "main");
             AtomicFile.write(folder.resolve(PAGE), ReportPage.of(summary, main, plots, picture, environment));
         } catch (IOException e) {
             throw new UncheckedIOException("the report cannot be written to " + folder, e);
         }
     }
 
-    private static void save(Plot plot, Path folder, String name) throws IOException {
-        AtomicFile.write(folder.resolve(name + ".svg"), plot.svg());
+    private static void save(Plot plot, String svg, Path folder, String name) throws IOException {
+        AtomicFile.write(folder.resolve(name + ".svg"), svg);
         AtomicFile.write(folder.resolve(name + ".csv"), plot.csv());
     }
 

@@ -1,11 +1,12 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ final class Headline {
 
     private final Summary summary;
     private final GridAxis x;
-    private final LatencyStatistic goal;
+    private final Statistic goal;
     private final List<GridAxis> others;
     private final List<Ranking> rankings;
     /** Of the settings that are ranked. */
@@ -65,8 +66,8 @@ final class Headline {
         } else if (summary.lacksHistograms()) {
             return new Finding("No setting is ranked, since these runs kept only their median latencies", all);
         } else if (summary.sum(Metric.DECIDED) == 0
-                || all.stream().allMatch(it -> it.sample(goal).isEmpty())) {
-            return new Finding("No " + (goal.isGap() ? "gap" : "latency") + " was measured", all);
+                || all.stream().allMatch(it -> it.estimate(goal).isEmpty())) {
+            return new Finding("No " + measured() + " was measured", all);
         } else if (all.size() == 1) {
             return new Finding("The " + goal.words() + " is " + figure(all.get(0)), all);
         } else if (rankings.isEmpty()) {
@@ -91,6 +92,10 @@ final class Headline {
         return new Finding(scope + ", " + compared.text(), compared.about());
     }
 
+    private String measured() {
+        return goal instanceof LatencyStatistic latency ? (latency.isGap() ? "gap" : "latency") : goal.name();
+    }
+
     private Optional<String> obstacle() {
         return rankings.stream().flatMap(ranking -> ranking.obstacle().stream()).findFirst();
     }
@@ -103,7 +108,7 @@ final class Headline {
         }
         if (obstacle().isPresent()) {
             conditions.add("ran long enough along with all rivals");
-        } else if (summary.settings().stream().anyMatch(it -> it.sample(goal).isEmpty())) {
+        } else if (summary.settings().stream().anyMatch(it -> it.estimate(goal).isEmpty())) {
             conditions.add("outlasted the warm-up");
         }
         if (summary.sum(Metric.BROKEN) > 0) {
@@ -227,7 +232,7 @@ final class Headline {
     }
 
     private String figure(SettingSummary setting) {
-        return LATENCY.interval(setting.sample(goal).orElseThrow(), goal) + " ms";
+        return LATENCY.interval(setting.estimate(goal).orElseThrow()) + goal.unit(" ");
     }
 
     private Optional<String> violation(List<SettingSummary> about) {

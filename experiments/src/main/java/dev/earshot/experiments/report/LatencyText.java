@@ -1,5 +1,7 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.LatencyEstimate;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
@@ -9,7 +11,7 @@ import java.util.function.DoubleFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes statistics of latencies in milliseconds, with the marks that all tables share.
+ * Writes statistics, those of latencies in milliseconds, with the marks that all tables share.
  *
  * @param number formats a number
  */
@@ -21,37 +23,52 @@ public record LatencyText(DoubleFunction<String> number) {
 
     /** The estimate with its marks. */
     public String estimate(PooledLatencies pool, LatencyStatistic statistic) {
-        return (pool.isLowerBound(statistic) ? ">" : "")
-                + millis(pool.estimate(statistic))
-                + (pool.hasTooFew(statistic) ? "*" : "");
+        return estimate(new LatencyEstimate(pool, statistic));
+    }
+
+    /** The same for any statistic. */
+    public String estimate(Estimate it) {
+        return (it.isLowerBound() ? ">" : "") + shown(it, it.value()) + (it.hasTooFew() ? "*" : "");
     }
 
     /** The estimate with its marks, and with its interval if it has one. */
     public String interval(PooledLatencies pool, LatencyStatistic statistic) {
-        Interval it = pool.interval(statistic);
-        boolean shown = it.isBounded()
-                && !pool.isLowerBound(statistic)
-                && (pool.hasTooFew(statistic) ? it.high() : it.low()) < Double.POSITIVE_INFINITY;
-        return estimate(pool, statistic)
-                + (shown ? " [" + millis(Math.max(0, it.low())) + ", " + millis(it.high()) + "]" : "");
+        return interval(new LatencyEstimate(pool, statistic));
+    }
+
+    /** The same for any statistic. */
+    public String interval(Estimate it) {
+        Interval bounds = it.interval();
+        boolean isShown = bounds.isBounded()
+                && !it.isLowerBound()
+                && (it.hasTooFew() ? bounds.high() : bounds.low()) < Double.POSITIVE_INFINITY;
+        double low = it.statistic().isTime() ? Math.max(0, bounds.low()) : bounds.low();
+        return estimate(it) + (isShown ? " [" + shown(it, low) + ", " + shown(it, bounds.high()) + "]" : "");
+    }
+
+    private String shown(Estimate it, double value) {
+        return number.apply(it.statistic().shown(value));
     }
 
     /** The maximum. */
     public String max(PooledLatencies pool) {
-        return millis(pool.all().at(1));
-    }
-
-    private String millis(double nanos) {
-        return number.apply(nanos / 1e6);
+        return number.apply(pool.all().at(1) / 1e6);
     }
 
     /** A line for each mark that occurs. */
     public static List<String> legend(List<PooledLatencies> pools, List<LatencyStatistic> shown) {
+        return legend(pools.stream()
+                .<Estimate>flatMap(pool -> shown.stream().map(statistic -> new LatencyEstimate(pool, statistic)))
+                .toList());
+    }
+
+    /** The same for any statistics. */
+    public static List<String> legend(List<Estimate> shown) {
         List<String> lines = new ArrayList<>();
-        if (pools.stream().anyMatch(pool -> shown.stream().anyMatch(pool::hasTooFew))) {
+        if (shown.stream().anyMatch(Estimate::hasTooFew)) {
             lines.add("* too few samples: fewer than " + PooledLatencies.FEW + " lie beyond this quantile");
         }
-        if (pools.stream().anyMatch(pool -> shown.stream().anyMatch(pool::isLowerBound))) {
+        if (shown.stream().anyMatch(Estimate::isLowerBound)) {
             lines.add("> a lower bound: what never finished counts only until its run ended");
         }
         return lines;

@@ -1,5 +1,8 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.PlotAxes;
+import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
@@ -17,10 +20,12 @@ import org.jspecify.annotations.NullMarked;
 /** The plot with which a report opens: as a rule, the goal of the study for every setting, with the caveats of the ranking. */
 @NullMarked
 final class MainPlot {
-    private static final int MAX_PANELS = 12;
+    static final int MAX_PANELS = 12;
+    static final String BARS = " · bars are 95 % confidence intervals";
 
     private enum Mark {
         LOWER_BOUND(">", "a lower bound"),
+        UNFINISHED("?", "too few runs finish"),
         VIOLATES("!", Ranking.VIOLATES);
 
         private final String sign;
@@ -31,13 +36,12 @@ final class MainPlot {
             this.meaning = meaning;
         }
 
-        boolean appliesTo(SettingSummary setting, LatencyStatistic goal) {
+        boolean appliesTo(SettingSummary setting, List<Statistic> axes) {
             return switch (this) {
                 case LOWER_BOUND ->
                     setting.finishes()
-                            && setting.sample(goal)
-                                    .filter(pool -> pool.isLowerBound(goal))
-                                    .isPresent();
+                            && axes.stream().flatMap(it -> setting.estimate(it).stream()).anyMatch(Estimate::isLowerBound);
+                case UNFINISHED -> !setting.finishes() && !axes.stream().allMatch(Statistic::isTime);
                 case VIOLATES -> Ranking.violates(setting);
             };
         }
@@ -48,13 +52,18 @@ final class MainPlot {
     /** Draws it, or takes one of the report's other plots where a mean would hide what was studied. */
     static Plot of(Summary summary, Map<String, Plot> others) {
         int settings = summary.settings().size();
-        if (settings > 1 && !summary.experiment().goal().equals(LatencyStatistic.MEAN)) {
-            return latency(summary);
+        PlotAxes axes = summary.experiment().plot();
+        Statistic shown = axes.y().orElse(summary.experiment().goal());
+        if (axes.x().isPresent()) {
+            return TradeOffPlot.of(summary, axes.x().get(), shown);
+        }
+        if (axes.y().isPresent() || (settings > 1 && !shown.equals(LatencyStatistic.MEAN))) {
+            return along(summary, shown);
         }
         return Optional.ofNullable(others.get(TimeSeriesPlots.LATENCY))
                 .filter(any -> settings <= LineStyle.COUNT && changesOverTime(summary.experiment()))
                 .or(() -> Optional.ofNullable(others.get(Plots.TAIL)).filter(any -> settings == 1))
-                .orElseGet(() -> latency(summary));
+                .orElseGet(() -> along(summary, shown));
     }
 
     /** Loads and faults write their times after an at sign. */
@@ -63,45 +72,53 @@ final class MainPlot {
                 || experiment.axes().values().stream().flatMap(List::stream).anyMatch(value -> value.contains("@"));
     }
 
-    private static Plot latency(Summary summary) {
-        LatencyStatistic goal = summary.experiment().goal();
+    private static Plot along(Summary summary, Statistic goal) {
         PlotLayout layout = new PlotLayout(summary.experiment());
         Map<String, List<SettingSummary>> panels = grouped(summary.settings(), layout.mainPanelKeys());
         List<SettingSummary> shown =
                 panels.values().stream().limit(MAX_PANELS).flatMap(List::stream).toList();
-        String legend = Stream.of(Mark.values())
-                .filter(mark -> shown.stream().anyMatch(setting -> mark.appliesTo(setting, goal)))
-                .map(mark -> "; " + mark.sign + " " + mark.meaning)
-                .collect(Collectors.joining());
-        String title = figure(summary)
+        String title = figure(summary, goal)
                 + (summary.experiment().varied().contains(Key.PROTOCOL)
                         ? ""
                         : " of " + Plots.label(shown.get(0), List.of(Key.PROTOCOL)))
                 + (summary.lacksHistograms() ? ", over the medians of runs" : "")
-                + " · bars are 95 % confidence intervals" + legend
-                + (panels.size() > MAX_PANELS ? " · the first " + MAX_PANELS + " of " + panels.size() + " panels" : "");
+                + BARS;
         return new Plots(summary)
-                .markedLatency(title, grouped(shown, layout.others()), setting -> marks(setting, goal));
+                .marked(title, goal, grouped(shown, layout.others()), setting -> marks(setting, List.of(goal)))
+                .noting(caveats(shown, List.of(goal), panels.size()));
     }
 
-    private static String figure(Summary summary) {
-        LatencyStatistic goal = summary.experiment().goal();
+    /** What a reader must know besides the axes: the marks that occur, and whether panels are missing. */
+    static List<String> caveats(List<SettingSummary> shown, List<Statistic> axes, int panels) {
+        return Stream.concat(
+                        Stream.of(Mark.values())
+                                .filter(mark -> shown.stream().anyMatch(setting -> mark.appliesTo(setting, axes)))
+                                .map(mark -> mark.sign + " " + mark.meaning),
+                        Stream.of("the first " + MAX_PANELS + " of " + panels + " panels")
+                                .filter(any -> panels > MAX_PANELS))
+                .toList();
+    }
+
+    private static String figure(Summary summary, Statistic statistic) {
         if (summary.lacksHistograms()) {
             return "Median decision latency";
+        }
+        if (!(statistic instanceof LatencyStatistic goal)) {
+            return statistic.words();
         }
         return goal.isGap()
                 ? "Longest gap between decisions"
                 : (goal.isMean() ? "Mean" : goal.name()) + " decision latency";
     }
 
-    private static Map<String, List<SettingSummary>> grouped(List<SettingSummary> settings, List<GridAxis> axes) {
+    static Map<String, List<SettingSummary>> grouped(List<SettingSummary> settings, List<GridAxis> axes) {
         return settings.stream()
                 .collect(Collectors.groupingBy(it -> Plots.place(it, axes), LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static String marks(SettingSummary setting, LatencyStatistic goal) {
+    static String marks(SettingSummary setting, List<Statistic> axes) {
         return Stream.of(Mark.values())
-                .filter(mark -> mark.appliesTo(setting, goal))
+                .filter(mark -> mark.appliesTo(setting, axes))
                 .map(mark -> mark.sign)
                 .collect(Collectors.joining());
     }

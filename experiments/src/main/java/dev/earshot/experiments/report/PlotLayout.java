@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * Which keys of an experiment tell its plots, panels and lines apart, and what the colours of its report mean.
  *
  * <p>A colour stands for values of the line keys or, if there are none, for a value of x. With n and loss beside the x
- * timeout, for example, each n is a panel and each loss a colour. The curves of several timeouts under one loss then
- * share its colour, and differ in their patterns.
+ * timeout, for example, each n is a panel and each loss a colour. Where one setting of these has a curve for each
+ * timeout, each timeout is a colour.
  */
 @NullMarked
 final class PlotLayout {
@@ -89,9 +89,7 @@ final class PlotLayout {
         int shown = Math.min(all, LineStyle.COUNT);
         return IntStream.range(0, shown)
                 .filter(i -> i * (all - 1) / Math.max(1, shown - 1) == index(setting, experiment.x()))
-                .mapToObj(i -> lineKeys().isEmpty()
-                        ? LineStyle.numbered(i)
-                        : line(setting).withPattern(i))
+                .mapToObj(LineStyle::numbered)
                 .findFirst();
     }
 

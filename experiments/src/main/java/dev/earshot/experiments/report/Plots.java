@@ -1,5 +1,9 @@
 package dev.earshot.experiments.report;
 
+import java.util.stream.Stream;
+import java.util.DoubleSummaryStatistics;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
@@ -32,7 +36,7 @@ final class Plots {
     private static final int STEPS = 200;
 
     /** Figures that differ by more than this factor get a logarithmic axis. */
-    private static final int MAX_LINEAR_SPREAD = 30;
+    private static final int MAX_LINEAR_SPREAD = 10;
 
     /** What a y axis shows, and the column that holds it in the plot's CSV file. */
     private enum Quantity {
@@ -216,11 +220,11 @@ final class Plots {
                 null);
     }
 
-    /** The goal of the study for these lines in one plot, or the median latency where runs lack histograms. */
-    Plot markedLatency(String title, Map<String, List<SettingSummary>> lines, Function<SettingSummary, String> mark) {
+    /** A statistic for these lines in one plot, or the median latency where runs lack histograms. */
+    Plot marked(String title, Statistic statistic, Map<String, List<SettingSummary>> lines, Function<SettingSummary, String> mark) {
         Function<SettingSummary, Optional<Interval>> figure =
-                lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, experiment.goal());
-        Plot plot = plot(title, experiment.goal().isGap() ? Quantity.GAP : Quantity.LATENCY);
+                lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, statistic);
+        Plot plot = lacksHistograms ? plot(title, Quantity.LATENCY) : plot(title, column(statistic), axis(statistic));
         for (List<SettingSummary> line : lines.values()) {
             SettingSummary first = line.get(0);
             plot.line(
@@ -229,18 +233,24 @@ final class Plots {
                     layout.line(first),
                     points(line, figure, mark));
         }
-        return spread(lines, figure) > MAX_LINEAR_SPREAD ? plot.logarithmicY() : plot;
+        return needsLogarithm(lines, figure) ? plot.logarithmicY() : plot;
     }
 
     private static Optional<Interval> medianOfRuns(SettingSummary setting) {
         return setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis);
     }
 
-    static Optional<Interval> pooled(SettingSummary setting, LatencyStatistic statistic) {
-        return setting.sample(statistic)
-                .map(pool -> pool.isLowerBound(statistic) && !setting.finishes()
-                        ? Interval.unbounded(Double.POSITIVE_INFINITY)
-                        : millis(pool.interval(statistic)));
+    /** The statistic as a plot shows it; infinite where too few runs finish to know it. */
+    static Optional<Interval> pooled(SettingSummary setting, Statistic statistic) {
+        return setting.estimate(statistic).map(it -> {
+            Interval bounds = it.interval();
+            return it.isLowerBound() && !setting.finishes()
+                    ? Interval.unbounded(Double.POSITIVE_INFINITY)
+                    : new Interval(
+                            statistic.shown(bounds.low()),
+                            statistic.shown(bounds.estimate()),
+                            statistic.shown(bounds.high()));
+        });
     }
 
     private static Interval millis(Interval nanos) {
@@ -248,6 +258,11 @@ final class Plots {
     }
 
     private static Optional<Interval> closedByTimeout(SettingSummary setting) {
+        return pooled(setting, Measure.TIMED_OUT).or(() -> closedByTimeoutInWholeRuns(setting));
+    }
+
+    /** Stored runs without measures have only these counts. */
+    private static Optional<Interval> closedByTimeoutInWholeRuns(SettingSummary setting) {
         double all = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
         double part = setting.sum(Metric.TIMEOUT) / all;
         return all == 0 ? Optional.empty() : Optional.of(new Interval(part, part, part));
@@ -263,7 +278,7 @@ final class Plots {
         Plot plot = plot(title, quantity);
         if (top != null) {
             plot.upTo(top);
-        } else if (spread(lines, figure) > MAX_LINEAR_SPREAD) {
+        } else if (needsLogarithm(lines, figure)) {
             plot.logarithmicY();
         }
         for (List<SettingSummary> line : lines.values()) {
@@ -277,7 +292,21 @@ final class Plots {
     }
 
     private Plot plot(String title, Quantity quantity) {
-        Plot plot = new Plot(title, AxisValues.heading(x), quantity.column).namingY(quantity.axis);
+        return plot(title, quantity.column, quantity.axis);
+    }
+
+    /** What the CSV file of a plot calls the statistic. */
+    static String column(Statistic statistic) {
+        return statistic.isTime() ? "ms" : statistic.name();
+    }
+
+    /** What an axis calls it. */
+    static String axis(Statistic statistic) {
+        return statistic.words() + statistic.unit(" in ");
+    }
+
+    private Plot plot(String title, String column, String axis) {
+        Plot plot = new Plot(title, AxisValues.heading(x), column).namingY(axis);
         if (x.key() == Key.N) {
             plot.namingX("number of processes, n");
         }
@@ -287,17 +316,19 @@ final class Plots {
         return AxisValues.spansDecade(xs) ? plot.logarithmicX() : plot;
     }
 
-    /** The ratio of the largest figure to the smallest. */
-    private static double spread(
+    private static boolean needsLogarithm(
             Map<String, List<SettingSummary>> lines, Function<SettingSummary, Optional<Interval>> figure) {
-        double[] values = lines.values().stream()
+        return needsLogarithm(lines.values().stream()
                 .flatMap(List::stream)
-                .flatMap(setting -> figure.apply(setting).stream())
-                .mapToDouble(Interval::estimate)
+                .flatMap(setting -> figure.apply(setting).stream()));
+    }
+
+    /** Whether these figures differ too much for a linear axis. A 0 can be drawn if it has an upper bound above it. */
+    static boolean needsLogarithm(Stream<Interval> figures) {
+        DoubleSummaryStatistics values = figures.mapToDouble(it -> it.estimate() == 0 ? it.high() : it.estimate())
                 .filter(Double::isFinite)
-                .sorted()
-                .toArray();
-        return values.length == 0 || values[0] <= 0 ? 1 : values[values.length - 1] / values[0];
+                .summaryStatistics();
+        return values.getMin() > 0 && values.getMax() / values.getMin() > MAX_LINEAR_SPREAD;
     }
 
     private List<Point> points(List<SettingSummary> settings, Function<SettingSummary, Optional<Interval>> figure) {

@@ -7,7 +7,7 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param label the values of the other varied keys; empty if there are none
  */
 @NullMarked
-public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<SettingSummary> settings) {
+public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSummary> settings) {
     /** The answer for a setting that {@link #violates}. */
     static final String VIOLATES = "violates a claim";
 
@@ -57,7 +57,7 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
     /** Which settings have which {@link Shortfall}, as in {@code timeout=20ms ended within the warm-up}; empty if none has one. */
     Optional<String> obstacle() {
         Map<String, List<String>> values = new LinkedHashMap<>();
-        safe().forEach(setting -> setting.shortfall()
+        safe().forEach(setting -> setting.shortfall(goal)
                 .ifPresent(it -> values.computeIfAbsent(it.what(), any -> new ArrayList<>())
                         .add(valueOfX(setting))));
         return values.entrySet().stream()
@@ -73,7 +73,7 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
      * The fastest of the settings that are shown to be as good as every other; empty if none is. The lowest estimate
      * alone may be luck.
      */
-    Optional<SettingSummary> winner(LatencyStatistic by) {
+    Optional<SettingSummary> winner(Statistic by) {
         Map<Setting, CostRatio> ratios = ComparisonWithBest.ratios(compared(), by, TOLERANCE);
         List<SettingSummary> good = settings.stream()
                 .filter(it -> isJudged(ratios.get(it.setting()), Verdict.AS_GOOD))
@@ -114,7 +114,7 @@ public record Ranking(GridAxis x, LatencyStatistic goal, String label, List<Sett
             CostRatio ratio = ratios.get(other.setting());
             boolean isCandidate = isMeasured
                     ? isJudged(ratio, Verdict.CANNOT_TELL)
-                    : (other.finishes() || other.shortfall().isPresent()) && !violates(other);
+                    : (other.finishes() || other.shortfall(goal).isPresent()) && !violates(other);
             if (winner.isEmpty() && isCandidate) {
                 tied.add(valueOfX(other));
             } else if (!winner.equals(Optional.of(other))) {

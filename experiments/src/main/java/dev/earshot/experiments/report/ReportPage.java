@@ -1,5 +1,8 @@
 package dev.earshot.experiments.report;
 
+import java.util.stream.Stream;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import static dev.earshot.experiments.report.NumberText.number;
 
 import dev.earshot.experiments.Experiment;
@@ -43,6 +46,8 @@ final class ReportPage {
     private final Map<String, Plot> plots;
     private final Map<String, String> environment;
     private final StringBuilder out = new StringBuilder();
+    /** Null outside a table. */
+    private PageTable table;
 
     private ReportPage(Summary summary, Map<String, Plot> plots, Map<String, String> environment) {
         this.summary = summary;
@@ -85,6 +90,7 @@ final class ReportPage {
         head();
         best();
         latencies();
+        measures();
         table();
         proved();
         plots();
@@ -162,26 +168,28 @@ final class ReportPage {
         if (rankings.isEmpty()) {
             return;
         }
-        out.append("<h2>Fastest ").append(text(experiment.x().name())).append("</h2>\n");
+        Statistic goal = experiment.goal();
+        String leader = goal.isTime() ? "fastest" : "lowest";
+        out.append(goal.isTime() ? "<h2>Fastest " : "<h2>Best ").append(text(experiment.x().name())).append("</h2>\n");
         if (summary.lacksHistograms()) {
             paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
             return;
         }
         boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(RunDesign.SHARED));
         paragraph(
-                "By the " + experiment.goal().words() + (experiment.goal().isGap() ? " of a run" : " of all instances")
+                "By the " + goal.words() + (goal.equals(LatencyStatistic.GAP) ? " of a run" : " of all instances")
                         + (paired ? ", with runs compared in pairs" : "")
                         + ". Only settings that finished at least " + FinishedRuns.PERCENT
                         + " % of their runs and violated no claim are compared."
-                        + " A setting is as good if its confidence interval shows it to be at most 5 % slower than the fastest.",
+                        + " A setting is as good if its confidence interval shows it to be at most 5 % "
+                        + (goal.isTime() ? "slower" : "higher") + " than the " + leader + ".",
                 "muted");
-        out.append("<div class=\"wrapped\">");
         open(
                 "setting",
                 experiment.x().name(),
                 "decided",
-                experiment.goal().words() + ", ms",
-                "ratio to the fastest",
+                goal.words() + goal.unit(", "),
+                "ratio to the " + leader,
                 "answer",
                 "lowest");
         List<Ranking> ranked = rankings.stream()
@@ -189,7 +197,6 @@ final class ReportPage {
                 .toList();
         ranked.forEach(this::ranking);
         close();
-        out.append("</div>\n");
         ranked.stream()
                 .filter(ranking -> ranking.obstacle().isPresent())
                 .flatMap(ranking -> ranking.sentence().stream())
@@ -200,12 +207,12 @@ final class ReportPage {
         List<SettingSummary> settings = ranking.settings();
         Map<Setting, CostRatio> ratios = ranking.ratios();
         Map<Setting, String> lowest = new HashMap<>();
-        for (LatencyStatistic by :
-                new LinkedHashSet<>(List.of(ranking.goal(), LatencyStatistic.MEAN, LatencyStatistic.P99))) {
+        for (Statistic by :
+                new LinkedHashSet<>(List.<Statistic>of(ranking.goal(), LatencyStatistic.MEAN, LatencyStatistic.P99))) {
             ranking.winner(by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
-                            by.equals(ranking.goal()) ? by.name() : by.name() + " of " + latency(it, by) + " ms",
+                            by.equals(ranking.goal()) ? by.name() : by.name() + " of " + figure(it, by) + " ms",
                             (a, b) -> a + ", " + b));
         }
         for (SettingSummary it : settings) {
@@ -216,17 +223,15 @@ final class ReportPage {
                     it.decided()
                             .map(part -> NumberText.percent(part.estimate()))
                             .orElse(""),
-                    latency(it, ranking.goal()),
+                    figure(it, ranking.goal()),
                     ratio.map(CostRatio::text).orElse(""),
                     ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : it.whyLeftOut()),
                     lowest.getOrDefault(it.setting(), ""));
         }
     }
 
-    private static String latency(SettingSummary setting, LatencyStatistic statistic) {
-        return setting.sample(statistic)
-                .map(pool -> LATENCY.interval(pool, statistic))
-                .orElse("");
+    private static String figure(SettingSummary setting, Statistic statistic) {
+        return setting.estimate(statistic).map(LATENCY::interval).orElse("");
     }
 
     private void latencies() {
@@ -236,14 +241,33 @@ final class ReportPage {
             List<String> cells = new ArrayList<>(List.of(label(setting)));
             cells.add(
                     setting.latencies().map(pool -> number(pool.all().count())).orElse(""));
-            LatencyStatistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
+            LatencyStatistic.REPORTED.forEach(statistic -> cells.add(figure(setting, statistic)));
             cells.add(setting.latencies().map(LATENCY::max).orElse(""));
-            cells.add(latency(setting, LatencyStatistic.GAP));
+            cells.add(figure(setting, LatencyStatistic.GAP));
             row(cells.toArray(String[]::new));
         }
         close();
         List<String> above = warnings();
         summary.notes().stream().filter(note -> !above.contains(note)).forEach(note -> paragraph(note, "muted"));
+    }
+
+    private void measures() {
+        List<Measure> measures = summary.measures();
+        if (measures.isEmpty()) {
+            return;
+        }
+        out.append("<h2>Measures</h2>\n");
+        open(Stream.concat(Stream.of("setting"), measures.stream().map(Measure::label))
+                .toArray(String[]::new));
+        for (SettingSummary setting : shown()) {
+            row(Stream.concat(Stream.of(label(setting)), measures.stream().map(it -> figure(setting, it)))
+                    .toArray(String[]::new));
+        }
+        close();
+        paragraph(
+                "All leave the warm-up out. A recorded value is a mean, and a recorded event is counted per instance."
+                        + " timed-out is the share of the rounds that their timeout has closed.",
+                "muted");
     }
 
     private void plots() {
@@ -384,23 +408,16 @@ final class ReportPage {
     }
 
     private void open(String... headers) {
-        out.append("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
-        for (String header : headers) {
-            out.append("<th scope=\"col\">").append(text(header)).append("</th>");
-        }
-        out.append("</tr></thead><tbody>\n");
+        table = new PageTable(List.of(headers));
     }
 
     private void row(String... fields) {
-        out.append("<tr>");
-        for (String field : fields) {
-            out.append("<td>").append(text(field)).append("</td>");
-        }
-        out.append("</tr>\n");
+        table.add(List.of(fields));
     }
 
     private void close() {
-        out.append("</tbody></table></div>\n");
+        out.append(table.html());
+        table = null;
     }
 
     private void paragraph(String words, String style) {

@@ -1,5 +1,9 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.Setting;
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
  * @param runs its runs, in the order of repetitions
  * @param latencies of all their instances after the warm-up; see {@link PooledRuns#pool()} for when it is empty
  * @param gaps the longest gap between the decisions of each run; see {@link PooledRuns#gaps()}
+ * @param measures what they have recorded
  * @param throughput all their decisions over all their time, per second
  * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
  * @param finishesWithinWarmUp see {@link PooledRuns#anyFinishedWithinWarmUp}
@@ -37,6 +42,7 @@ public record SettingSummary(
         List<Run> runs,
         Optional<PooledLatencies> latencies,
         Optional<PooledLatencies> gaps,
+        SettingMeasures measures,
         Optional<Interval> throughput,
         boolean lacksHistograms,
         boolean finishesWithinWarmUp) {
@@ -54,12 +60,17 @@ public record SettingSummary(
             throughput = throughput.map(latencies.get()::allowingStalls);
         }
         return new SettingSummary(
-                setting, runs, latencies, all.gaps(), throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
+                setting, runs, latencies, all.gaps(), all.measures(), throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
     }
 
     /** The sample that the statistic is taken of. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps : latencies;
+    }
+
+    /** What its runs say of the statistic; empty if they lack it. */
+    public Optional<Estimate> estimate(Statistic statistic) {
+        return measures.estimate(statistic, this::sample);
     }
 
     /** Whether its runs have several instances. With just one, the longest gap is its latency. */
@@ -82,17 +93,20 @@ public record SettingSummary(
     }
 
     /** Why its runs do not show what the study asks; empty if they do. */
-    public Optional<Shortfall> shortfall() {
-        return shortfallOf(runs.size());
+    public Optional<Shortfall> shortfall(Statistic goal) {
+        return shortfallOf(runs.size(), goal);
     }
 
     /** The same, if it had this many such runs. More runs are more likely to meet a random fault. */
-    public Optional<Shortfall> shortfallOf(int count) {
+    public Optional<Shortfall> shortfallOf(int count, Statistic goal) {
         Shortfall.Finder finder =
                 new Shortfall.Finder(NamedTimes.of(key -> setting.texts().getOrDefault(key, key.byDefault())));
         runs.forEach(run -> finder.add(run.measured()));
         return finder.found((double) count / runs.size())
-                .or(() -> Optional.of(Shortfall.WITHIN_WARM_UP).filter(any -> isUnmeasured()));
+                .or(() -> Optional.of(Shortfall.WITHIN_WARM_UP).filter(any -> isUnmeasured()))
+                .or(() -> goal instanceof Measure measure && finishes()
+                        ? Shortfall.ofGoal(measure, measures)
+                        : Optional.empty());
     }
 
     /** Whether nothing hangs, but its warm-up left no figure to trust. */

@@ -1,5 +1,10 @@
 package dev.earshot.experiments.report;
 
+import java.util.stream.Collectors;
+import java.util.Collection;
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.MeasureEstimate;
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
@@ -58,6 +63,31 @@ public record Shortfall(String what, String remedy) {
                     ? Optional.of(CUT_OFF)
                     : times.unreached(lengths.build().toArray(), weight).map(Shortfall::unreached);
         }
+    }
+
+    /** Why runs with these measures cannot be ranked by this one; empty if they can. */
+    public static Optional<Shortfall> ofGoal(Measure goal, SettingMeasures measures) {
+        Optional<MeasureEstimate> estimate = measures.estimate(goal);
+        if (estimate.isEmpty()) {
+            return Optional.of(unrecorded(goal, measures.recorded()));
+        }
+        return estimate.filter(MeasureEstimate::isSigned)
+                .map(any -> new Shortfall(
+                        "had a negative " + goal.name(),
+                        "settings are compared by their ratio, so record a goal that is never below 0"));
+    }
+
+    /** That of runs which have recorded only these other measures. */
+    static Shortfall unrecorded(Measure measure, Collection<Measure> recorded) {
+        String what = "recorded no " + measure.name();
+        if (recorded.isEmpty()) {
+            return new Shortfall(what, "runs up to 0.9.0 have no measures, so run the study again with --replace");
+        } else if (recorded.contains(measure)) {
+            return new Shortfall(what, "it needs a value after the warm-up, on the engine simulated or akka");
+        }
+        return new Shortfall(
+                what,
+                "the runs have " + recorded.stream().map(Measure::name).collect(Collectors.joining(", ")));
     }
 
     private static Shortfall unreached(NamedTimes.Event event) {

@@ -1,5 +1,11 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.run.RunMeasures;
+import java.util.Locale;
+import dev.earshot.experiments.statistics.MeasureEstimate;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.LatencyEstimate;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
@@ -166,7 +172,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     /** A sentence for each {@link Shortfall} of its settings. */
     public List<String> unanswered() {
         Map<Shortfall, List<String>> labels = new LinkedHashMap<>();
-        settings.forEach(setting -> setting.shortfall()
+        settings.forEach(setting -> setting.shortfall(experiment.goal())
                 // a stored study with the warm-up of 0.8.0 ranks nothing either, but keeps its exit code
                 .filter(it -> !(it.equals(Shortfall.WITHIN_WARM_UP) && experiment.warmsUpWithin()))
                 .ifPresent(it ->
@@ -175,7 +181,24 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         labels.forEach((shortfall, some) ->
                 sentences.add((some.size() == settings.size() ? "the study" : ToldResults.enumeration(some, MOST_NAMED))
                         + " " + shortfall.what() + "; " + shortfall.remedy()));
+        experiment.plot().named().forEach(axis -> {
+            if (axis instanceof Measure measure
+                    && !axis.equals(experiment.goal())
+                    && settings.stream().allMatch(it -> it.estimate(axis).isEmpty())) {
+                Shortfall lack = Shortfall.unrecorded(measure, measures());
+                sentences.add("the study " + lack.what() + " for its plot; " + lack.remedy());
+            }
+        });
         return sentences;
+    }
+
+    /** The measures that some setting has recorded, in the order of columns. */
+    public List<Measure> measures() {
+        return settings.stream()
+                .flatMap(setting -> setting.measures().recorded().stream())
+                .distinct()
+                .sorted(RunMeasures.ORDER)
+                .toList();
     }
 
     /** The line that names the rules of the runtime. */
@@ -275,6 +298,11 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
                 setting.gaps().map(gaps -> data(gaps, LatencyStatistic.GAP)).orElse(null));
         data.put("decisions_per_s", interval(setting.throughput()));
         data.put("origins", ToldResults.data(setting.origins()));
+        Map<String, Object> measures = new LinkedHashMap<>();
+        for (Measure measure : setting.measures().recorded()) {
+            setting.estimate(measure).ifPresent(it -> measures.put(measure.label(), data(it)));
+        }
+        data.put("measures", measures);
         return data;
     }
 
@@ -291,11 +319,20 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
 
     /** One statistic of them as data. */
     public static Map<String, Object> data(PooledLatencies pool, LatencyStatistic statistic) {
-        Map<String, Object> data = interval(Optional.of(pool.interval(statistic)));
-        if (pool.isLowerBound(statistic)) {
+        return data(new LatencyEstimate(pool, statistic));
+    }
+
+    /** An estimate as data. */
+    public static Map<String, Object> data(Estimate estimate) {
+        Map<String, Object> data = interval(Optional.of(estimate.interval()));
+        if (estimate.isLowerBound()) {
             data.put("estimate", null);
         }
-        data.put("too_few", pool.hasTooFew(statistic));
+        if (estimate instanceof MeasureEstimate measure) {
+            data.put("kind", measure.kind().name().toLowerCase(Locale.ROOT));
+        } else {
+            data.put("too_few", estimate.hasTooFew());
+        }
         return data;
     }
 

@@ -168,9 +168,10 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         }
         totals.results(origins.withHelp(counts.help()).withSidelined(counts.sidelined()));
         if (watch == null) {
-            totals.counted(counts);
+            totals.counted(number, counts);
         } else {
-            totals.looked(counts, watch.finish());
+            watch.finish();
+            totals.looked(number, counts, watch.tally());
         }
         if (failure != null || broken().isPresent()) {
             totals.broken();

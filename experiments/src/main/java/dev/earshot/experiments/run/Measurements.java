@@ -19,6 +19,7 @@ public final class Measurements {
     private static final String HISTOGRAM = "latency_histogram";
 
     private static final String SERIES = "time_series";
+    private static final String MEASURES = "measures";
 
     /** The place of the histogram, with which the columns of 0.5.0 end. */
     static final int HISTOGRAM_AT = Metric.MEASURED.ordinal() + 1;
@@ -36,7 +37,7 @@ public final class Measurements {
     static final int SIDELINED_AT = SERIES_AT + ResultOriginsColumns.NAMES.size();
 
     /** The names under which they are stored. */
-    public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES);
+    public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES, MEASURES);
 
     /** The place of the longest gap, with which the columns of 0.9.0 end. */
     static final int GAP_AT = COLUMNS.indexOf(Metric.LONGEST_GAP.column());
@@ -49,6 +50,7 @@ public final class Measurements {
     private final double[] values = new double[METRICS.size()];
     private LatencyHistogram histogram;
     private TimeSeries series;
+    private RunMeasures measures;
     private ResultOrigins origins = ResultOrigins.UNCOUNTED_RUN;
     private List<String> rows = List.of();
 
@@ -73,6 +75,8 @@ public final class Measurements {
                 measured.histogram = LatencyHistogram.parse(text);
             } else if (!text.isEmpty() && columns.get(i).equals(SERIES)) {
                 measured.series = TimeSeries.parse(text);
+            } else if (!text.isEmpty() && columns.get(i).equals(MEASURES)) {
+                measured.measures = RunMeasures.parse(text);
             }
         }
         if (columns.containsAll(ResultOriginsColumns.WITHOUT_OVERRIDES)) {
@@ -98,16 +102,18 @@ public final class Measurements {
                 metric -> Rows.number(get(metric)),
                 histogram == null ? "" : histogram.text(),
                 series == null ? "" : series.text(),
-                ResultOriginsColumns.texts(origins));
+                ResultOriginsColumns.texts(origins),
+                measures == null ? "" : measures.text());
     }
 
     private static List<String> inOrder(
-            Function<Metric, String> text, String histogram, String series, List<String> origins) {
+            Function<Metric, String> text, String histogram, String series, List<String> origins, String measures) {
         List<String> texts =
                 new ArrayList<>(Stream.of(Metric.values()).map(text).toList());
         texts.add(HISTOGRAM_AT, histogram);
         texts.add(SERIES_AT, series);
         texts.addAll(SERIES_AT + 1, origins);
+        texts.add(measures);
         return List.copyOf(texts);
     }
 
@@ -138,6 +144,16 @@ public final class Measurements {
 
     Measurements series(TimeSeries course) {
         series = course;
+        return this;
+    }
+
+    /** Its measures; empty for a run of 0.9.0 or before. */
+    public Optional<RunMeasures> measures() {
+        return Optional.ofNullable(measures);
+    }
+
+    Measurements measures(RunMeasures recorded) {
+        measures = recorded;
         return this;
     }
 
@@ -206,13 +222,16 @@ public final class Measurements {
         if (stored.histogram != null && (histogram == null || !histogram.text().equals(stored.histogram.text()))) {
             return false;
         }
-        if (!origins.repeats(stored.origins)) {
+        if (!origins.repeats(stored.origins) || (stored.measures != null && !stored.measures.equals(measures))) {
             return false;
         }
+        // in runs without measures, the mean timeout includes the warm-up
+        boolean hasOtherTimeout = stored.measures == null && !Double.isNaN(get(Metric.WARM_UP));
         // runs without a histogram have exact quantiles of any number of instances
         boolean rounded = stored.histogram == null && get(Metric.PROPOSED) > QuantileRecorder.EXACT;
         return Stream.of(Metric.values())
                 .filter(metric -> metric.isOriginal() || !Double.isNaN(stored.get(metric)))
+                .filter(metric -> metric != Metric.TIMEOUT_MEAN || !hasOtherTimeout)
                 .allMatch(metric -> Double.compare(get(metric), stored.get(metric)) == 0
                         || (rounded
                                 && QUANTILES.contains(metric)

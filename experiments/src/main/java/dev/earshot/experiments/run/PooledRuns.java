@@ -1,5 +1,7 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.statistics.LatencyHistogram;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PooledRuns {
     private final List<PooledLatencies.RunLatencies> parts = new ArrayList<>();
     private final List<PooledLatencies.RunLatencies> gaps = new ArrayList<>();
+    private final SettingMeasures measures = new SettingMeasures();
     private final RatioEstimator throughput = new RatioEstimator();
     private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
@@ -79,6 +82,7 @@ public final class PooledRuns {
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
         addGap(run);
+        measures.add(run);
         if (measured.histogram().isPresent()) {
             LatencyHistogram latencies = measured.histogram().get();
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
@@ -158,6 +162,16 @@ public final class PooledRuns {
     /** The sample that the statistic is taken of. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps() : pool();
+    }
+
+    /** Their measures. */
+    public SettingMeasures measures() {
+        return measures;
+    }
+
+    /** What the runs say of the statistic; empty if they lack it. */
+    public Optional<Estimate> estimate(Statistic statistic) {
+        return measures.estimate(statistic, this::sample);
     }
 
     /** The share of the runs that is expected to meet a {@linkplain #ofRareFault rare fault}. */

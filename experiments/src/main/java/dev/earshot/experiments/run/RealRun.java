@@ -114,10 +114,10 @@ final class RealRun {
     /** @param clock the time in nanoseconds, from any origin; called by several threads */
     RealRun(Parameters parameters, long seed, LongSupplier clock) {
         this.parameters = parameters;
-        this.totals = new RunTotals(parameters);
+        this.totals = new RunTotals(parameters, this::now);
         this.clock = clock;
         this.random = new SplittableRandom(seed);
-        this.meter = new MessageMeter(timeout -> totals.armed(now(), timeout));
+        this.meter = new MessageMeter(totals.measures);
         this.faults = Faults.seeded(random.nextLong())
                 .aligned(parameters.design().paired())
                 .metered(meter);
@@ -355,7 +355,7 @@ final class RealRun {
         Throwable thrown = cause(end.thrown());
         if (thrown instanceof UnfinishedRun unfinished) {
             countedOpen.add(end.due());
-            count(ResultOrigins.of(unfinished), unfinished.record());
+            count(end.due(), ResultOrigins.of(unfinished), unfinished.record());
         }
         if (thrown instanceof CancellationException) {
             return;
@@ -364,7 +364,7 @@ final class RealRun {
         Optional<BrokenRun> undefined = recorded.flatMap(record -> undefined(end.decisions(), record));
         if (thrown == null && undefined.isEmpty() && isLate(end)) {
             countedOpen.add(end.due());
-            count(ResultOrigins.of(end.decisions()), recorded.orElseThrow());
+            count(end.due(), ResultOrigins.of(end.decisions()), recorded.orElseThrow());
             return;
         }
         open.remove(end.due());
@@ -391,11 +391,11 @@ final class RealRun {
             totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
         }
         totals.reportedBefore(open.isEmpty() ? end.due().at() : open.get(0).at());
-        count(ResultOrigins.of(end.decisions()), record);
+        count(end.due(), ResultOrigins.of(end.decisions()), record);
     }
 
-    private void count(ResultOrigins origins, RunRecord record) {
+    private void count(Due due, ResultOrigins origins, RunRecord record) {
         totals.results(origins);
-        totals.looked(RoundCounts.of(record), new RoundTally(RunFacts.of(parameters.protocol(), record)));
+        totals.looked(due.number(), RoundCounts.of(record), new RoundTally(RunFacts.of(parameters.protocol(), record)));
     }
 }

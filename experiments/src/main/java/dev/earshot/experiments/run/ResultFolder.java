@@ -193,11 +193,12 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private void writeRuns() throws IOException {
         int layout =
                 runs.values().stream().mapToInt(run -> run.measured().layout()).reduce(1, Math::max);
+        MeasureColumns measures = new MeasureColumns(runs.values());
         AtomicFile.writeLines(
                 folder.resolve(Rows.FILE),
                 Stream.concat(
-                        Stream.of(Rows.header(experiment, layout)),
-                        runs.values().stream().map(run -> Rows.row(run, experiment, layout))));
+                        Stream.of(Rows.header(experiment, layout) + measures.header()),
+                        runs.values().stream().map(run -> Rows.row(run, experiment, layout) + measures.row(run))));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.specs.RoundOrder;
+import java.util.Arrays;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -16,6 +18,8 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     private final long[] causes = new long[Cause.values().length];
     private final int[] executed;
     private long heard;
+    /** For each round, how many processes closed it by their timeout; it ends after the last such round or later. */
+    private int[] timeouts = new int[0];
     private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
     private PidSet sidelined = PidSet.empty();
 
@@ -40,6 +44,10 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
         heard += heardOf.size();
         causes[cause.ordinal()]++;
         executed[p.index()] = round + 1;
+        if (cause == Cause.TIMEOUT) {
+            timeouts = round < timeouts.length ? timeouts : Arrays.copyOf(timeouts, 2 * round + 2);
+            timeouts[round]++;
+        }
     }
 
     @Override
@@ -65,6 +73,19 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     /** How many rounds the process has executed so far. */
     int executed(int process) {
         return executed[process];
+    }
+
+    /** Adds, by the place of a round in the phase, how many were closed, and how many of them by their timeout. */
+    void addByPlace(RoundOrder order, long[] closed, long[] timedOut) {
+        for (int rounds : executed) {
+            for (int round = 0, place = 0; round < rounds; round++) {
+                closed[place]++;
+                place = place + 1 == order.size() ? order.opening() : place + 1;
+            }
+        }
+        for (int round = 0; round < timeouts.length; round++) {
+            timedOut[order.place(round)] += timeouts[round];
+        }
     }
 
     /** Adds to the counts of the run. */

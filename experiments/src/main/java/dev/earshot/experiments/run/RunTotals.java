@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import java.util.function.LongSupplier;
 import java.util.List;
 import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.experiments.Parameters;
@@ -53,13 +54,16 @@ final class RunTotals {
     /** Null without a duration. */
     private final TimeSeries series;
 
-    private long armed;
-    private double timeouts;
+    final MeasureRecorder measures;
     /** When the run was given up, if it has not decided all its instances. */
     private long givenUpAt = Long.MAX_VALUE;
 
-    RunTotals(Parameters parameters) {
+    /** @param clock the time since the start of the run; any thread may read it */
+    RunTotals(Parameters parameters, LongSupplier clock) {
         this.parameters = parameters;
+        this.measures = new MeasureRecorder(parameters.protocol(), nanos -> plotTimeout(clock, nanos));
+        // a policy may record before the first instance is proposed
+        measures.warmsUpWith(parameters.design().hasWarmUp() ? 1 : 0);
         this.series = parameters.design().duration() > 0 ? new TimeSeries() : null;
         if (parameters.design().warmInstances() == 0) {
             gap.startAt(parameters.design().warmNanos());
@@ -72,12 +76,13 @@ final class RunTotals {
         }
     }
 
-    /** A round has got a timeout. Any thread may call this, and no other method. */
-    synchronized void armed(long at, long nanos) {
-        armed++;
-        timeouts += nanos;
-        plot(at, TimeSeries.Sum.ARMED, 1);
-        plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+    /** A round has got a timeout. Any thread may call this, under the lock of the {@link #measures}. */
+    private void plotTimeout(LongSupplier clock, long nanos) {
+        if (series != null) {
+            long at = clock.getAsLong();
+            plot(at, TimeSeries.Sum.ARMED, 1);
+            plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+        }
     }
 
     /** The run ends by this time, and its open instances are reported next. */
@@ -96,6 +101,7 @@ final class RunTotals {
         RunDesign design = parameters.design();
         if (design.isWarmUp(++proposals, at)) {
             warmUpProposals++;
+            measures.warmsUpWith(proposals);
         } else if (design.warmInstances() > 0 && proposals == warmUpProposals + 1) {
             gap.startAt(at);
         }
@@ -146,8 +152,8 @@ final class RunTotals {
     /** An instance has ended with results; times from the start of the run. Unknown rounds are not a number. */
     void decided(long number, long proposed, double first, long last, double executedRounds, long change) {
         decided++;
-        // an open loop proposes its first instance at once, on top of its rate
-        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
+        // random arrivals begin with an instance at once, on top of their rate
+        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().isRandom() ? 0 : 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
         if (!Double.isNaN(executedRounds)) {
@@ -182,13 +188,14 @@ final class RunTotals {
     }
 
     /** What an instance did. */
-    void counted(RoundCounts<?> counts) {
+    void counted(long number, RoundCounts<?> counts) {
+        measures.closed(number, counts);
         counts.addTo(sums);
     }
 
     /** What a monitored instance did, and what its rounds were like. */
-    void looked(RoundCounts<?> counts, RoundTally tally) {
-        counted(counts);
+    void looked(long number, RoundCounts<?> counts, RoundTally tally) {
+        counted(number, counts);
         if (tally.rounds() == 0) {
             // nobody knows what it kept
             return;
@@ -211,7 +218,9 @@ final class RunTotals {
     }
 
     /** The run of this many instances in figures. */
-    synchronized Measurements measured(Traffic traffic) {
+    Measurements measured(Traffic traffic) {
+        // its lock also shows this thread what other threads have plotted
+        RunMeasures recorded = measures.measures(proposals);
         double decisions = decided == 0 ? Double.NaN : decided;
         Measurements measured = new Measurements();
         for (Metric counted : Metric.values()) {
@@ -240,12 +249,13 @@ final class RunTotals {
                 .set(Metric.ALGORITHM_MESSAGES, (traffic.posted() - traffic.signals() - traffic.notices()) / decisions)
                 .set(Metric.SIGNALS, traffic.signals() / decisions)
                 .set(Metric.NOTICES, traffic.notices() / decisions)
-                .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
+                .set(Metric.TIMEOUT_MEAN, Math.rint(measures.meanTimeout()))
                 .set(Metric.CUT_OFF, 0)
                 .set(Metric.LENGTH, length)
                 .set(Metric.WARM_UP, parameters.design().addsWarmUp() ? addedWarmUp() : Double.NaN)
                 .set(Metric.LONGEST_GAP, gap.until(decided == count ? 0 : givenUpAt))
                 .series(series)
+                .measures(recorded)
                 .origins(origins)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
                 .set(Metric.LATE, traffic.late())

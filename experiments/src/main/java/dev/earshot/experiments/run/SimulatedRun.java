@@ -81,7 +81,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.parameters = parameters;
         this.domain = ProposedInputs.domain(protocol, parameters.n());
         this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
-        this.totals = new RunTotals(parameters);
+        this.totals = new RunTotals(parameters, this::now);
         this.watcher = watcher;
         this.walker = new CutWalker<>(protocol, parameters.checked());
         this.random = new SplittableRandom(seed);
@@ -89,7 +89,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.monitored = parameters.design().monitored();
         DrawnFaults drawn = parameters.draw(seed);
         this.change = drawn.change();
-        this.meter = new MessageMeter(timeout -> totals.armed(now(), timeout));
+        this.meter = new MessageMeter(totals.measures);
         this.simulation = parameters.simulation(protocol, drawn, random, Optional.of(meter));
         if (watcher != null) {
             simulation.show(watcher);

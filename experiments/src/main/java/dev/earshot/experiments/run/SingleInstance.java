@@ -1,5 +1,6 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -35,9 +36,28 @@ public record SingleInstance<P extends RoundProcess<?, ?>>(Episode<P> episode, l
     public static <P extends RoundProcess<?, ?>> SingleInstance<P> run(
             Setting setting, Protocol<P> protocol, long seed, List<?> inputs, BooleanSupplier stop) {
         Parameters parameters = setting.parameters();
+        SingleInstance<P> quick = run(parameters, protocol, seed, inputs, stop, Optional.of(parameters.checked()));
+        // a run is shown only up to its violation
+        return quick.episode.broken().isEmpty()
+                ? quick
+                : run(parameters, protocol, seed, inputs, stop, Optional.empty()).ifBrokenElse(quick);
+    }
+
+    /** Code that is no function of its state may fail once, and not again. */
+    private SingleInstance<P> ifBrokenElse(SingleInstance<P> other) {
+        return episode.broken().isPresent() ? this : other;
+    }
+
+    private static <P extends RoundProcess<?, ?>> SingleInstance<P> run(
+            Parameters parameters,
+            Protocol<P> protocol,
+            long seed,
+            List<?> inputs,
+            BooleanSupplier stop,
+            Optional<CheckedCuts> checked) {
         Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
         long limit = parameters.limit().deadline(0);
-        Episode<P> episode = Episode.start(simulation, protocol, 1, inputs);
+        Episode<P> episode = Episode.start(simulation, protocol, 1, inputs, checked);
         while (!episode.isOver() && episode.broken().isEmpty() && !stop.getAsBoolean() && simulation.advance(limit)) {
             // until something comes of it
         }

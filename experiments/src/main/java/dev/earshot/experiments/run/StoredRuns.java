@@ -74,7 +74,8 @@ final class StoredRuns {
 
     /** Whether the runs have a layout that this Earshot writes, so that it can repeat them to the same figures. */
     boolean haveKnownLayout() throws IOException {
-        return header().map(header -> ARGUMENT_COLUMNS.matcher(header).replaceFirst(""))
+        return header().map(MeasureColumns::removedFrom)
+                .map(header -> ARGUMENT_COLUMNS.matcher(header).replaceFirst(""))
                 .map(headers::contains)
                 .orElse(true);
     }

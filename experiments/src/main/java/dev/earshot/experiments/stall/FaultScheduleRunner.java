@@ -1,5 +1,6 @@
 package dev.earshot.experiments.stall;
 
+import java.util.Optional;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -76,8 +77,28 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
 
     private ScheduleOutcome run(FaultSchedule schedule, boolean endsIfBlocked) {
         Parameters parameters = setting(schedule).parameters();
-        Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
-        Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs());
+        Simulation<P> simulation = simulation(parameters);
+        Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs(), Optional.of(parameters.checked()));
+        ScheduleOutcome outcome = run(schedule, endsIfBlocked, parameters, simulation, episode);
+        episode.finish();
+        if (episode.broken().isEmpty()) {
+            return outcome;
+        }
+        // the run may have gone on after its violation, and broken an assumption only then
+        Simulation<P> again = simulation(parameters);
+        return run(schedule, endsIfBlocked, parameters, again, Episode.start(again, protocol, 1, schedule.inputs()));
+    }
+
+    private Simulation<P> simulation(Parameters parameters) {
+        return parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
+    }
+
+    private ScheduleOutcome run(
+            FaultSchedule schedule,
+            boolean endsIfBlocked,
+            Parameters parameters,
+            Simulation<P> simulation,
+            Episode<P> episode) {
         PidSet live = schedule.steady();
         long links = (long) schedule.n() * schedule.n();
         long stableAt = schedule.stableAt();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param part the fraction of a quantile, between 0 and 1; NaN for a mean
  */
 @NullMarked
-public record LatencyStatistic(String name, double part) {
+public record LatencyStatistic(String name, double part) implements Statistic {
     /** The mean. */
     public static final LatencyStatistic MEAN = new LatencyStatistic("mean", Double.NaN);
     /** The longest gap between decisions, in the mean over runs. Its sample has one value for each run. */
@@ -40,14 +40,14 @@ public record LatencyStatistic(String name, double part) {
         }
         if (!name.matches("p[0-9]{1,2}(\\.[0-9]{1,4})?") || name.matches("p[0.]+")) {
             throw new IllegalArgumentException(
-                    "'" + name + "' is neither mean nor a quantile such as p50 or p99.9, nor gap");
+                    "'" + name + "' is neither mean nor a quantile such as p50 or p99.9, nor gap, nor a measure such as measure:timed-out");
         }
         BigDecimal percent = new BigDecimal(name.substring(1)).stripTrailingZeros();
         return new LatencyStatistic(
                 "p" + percent.toPlainString(), percent.movePointLeft(2).doubleValue());
     }
 
-    /** What sentences call it, as in {@code p99 latency}. */
+    @Override
     public String words() {
         return isGap() ? "longest gap" : name + " latency";
     }

@@ -1,5 +1,7 @@
 package dev.earshot.experiments.statistics;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import dev.earshot.runtime.policy.Normal;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,8 @@ public final class PooledLatencies {
 
     private final double stall;
     private final double exposed;
+    /** By the bound, in nanoseconds. A report asks for the same ones many times, and each reads all histograms. */
+    private final Map<Double, RatioEstimator> sharesAbove = new ConcurrentHashMap<>();
 
     private PooledLatencies(List<RunLatencies> runs, double stall, double exposed) {
         this.stall = stall;
@@ -141,7 +145,7 @@ public final class PooledLatencies {
     }
 
     private RatioEstimator shareAbove(double nanos) {
-        return perInstance(run -> (double) run.above(nanos));
+        return sharesAbove.computeIfAbsent(nanos, any -> perInstance(run -> (double) run.above(nanos)));
     }
 
     private RatioEstimator perInstance(ToDoubleFunction<LatencyHistogram> figure) {

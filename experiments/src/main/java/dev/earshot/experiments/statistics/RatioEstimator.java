@@ -62,21 +62,30 @@ public final class RatioEstimator {
         return TDistribution.of(units - 1).inverseSurvivalProbability(risk);
     }
 
-    /**
-     * The ratio with its 95 % interval; empty without runs. Student's interval is too short on the side of a long tail, so
-     * that side is widened by Hall's cubic transformation for skewness.
-     */
+    /** The ratio with its 95 % interval, if no numerator is negative; empty without runs. */
     public Optional<Interval> interval() {
+        if (units.isEmpty()) {
+            return Optional.empty();
+        }
+        Interval signed = signedInterval(CostRatio.RISK);
+        return Optional.of(
+                signed.isBounded() ? new Interval(Math.max(0, signed.low()), signed.estimate(), signed.high()) : signed);
+    }
+
+    /**
+     * The ratio with an interval that may reach below 0. Student's interval is too short on the side of a long tail, so that
+     * side is widened by Hall's cubic transformation for skewness.
+     *
+     * @param risk that a bound is wrong
+     */
+    Interval signedInterval(double risk) {
         if (units() < 2) {
-            return units.isEmpty() ? Optional.empty() : Optional.of(Interval.unbounded(estimate()));
+            return Interval.unbounded(estimate());
         }
         double error = Math.sqrt(variance());
-        double t = student(units(), CostRatio.RISK);
+        double t = student(units(), risk);
         double skew = error == 0 ? 0 : moment(3) / (6 * error * error * error);
-        return Optional.of(new Interval(
-                Math.max(0, estimate() - error * widened(t, skew)),
-                estimate(),
-                estimate() + error * widened(t, -skew)));
+        return new Interval(estimate() - error * widened(t, skew), estimate(), estimate() + error * widened(t, -skew));
     }
 
     private static double widened(double t, double skew) {

@@ -11,7 +11,7 @@ import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.ShardedExperiment;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Searches a range for the lowest latency, as a race. A scan gives each point a few runs. Points that are worse than the
+ * Searches a range for the lowest latency or measure, as a race. A scan gives each point a few runs. Points that are worse than the
  * leader drop out, gaps that could hide a winner get a new point, and the runs of the others are doubled. The leader is
  * confirmed once it is as good as every rival. The risk is divided among the points and the looks, since the search stops
  * at a look that favours the leader.
@@ -77,7 +77,7 @@ public final class Tuner {
 
     private final Study study;
     private final TuningRange range;
-    private final LatencyStatistic goal;
+    private final Statistic goal;
     private final double within;
     private final int threads;
     private final Runnable afterRun;
@@ -87,7 +87,7 @@ public final class Tuner {
      *
      * @param within the fraction by which a point may be slower and still be as good
      */
-    public Tuner(Study study, TuningRange range, LatencyStatistic goal, double within, int threads, Runnable afterRun) {
+    public Tuner(Study study, TuningRange range, Statistic goal, double within, int threads, Runnable afterRun) {
         this.study = study;
         this.range = range;
         this.goal = goal;
@@ -161,7 +161,7 @@ public final class Tuner {
     }
 
     private boolean isAsGood(TuningRace race, double point, double leader, List<Double> rivals) {
-        return !race.at(point).sample(goal).orElseThrow().hasTooFew(goal)
+        return !race.at(point).estimate(goal).orElseThrow().hasTooFew()
                 && ComparisonWithBest.ratio(point, leader, rivals, race::over).verdict(within) == Verdict.AS_GOOD;
     }
 

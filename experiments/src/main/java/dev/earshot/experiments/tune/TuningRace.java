@@ -6,8 +6,8 @@ import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.LatencyStatistic;
-import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.Estimate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,14 +28,14 @@ final class TuningRace {
     private record Pair(Prefix candidate, Prefix baseline) {}
 
     final NavigableMap<Double, SettingSummary> points = new TreeMap<>();
-    private final Map<Prefix, Optional<PooledLatencies>> pools = new HashMap<>();
+    private final Map<Prefix, Optional<Estimate>> pools = new HashMap<>();
     private final Map<Pair, CostRatio> ratios = new HashMap<>();
     private final Map<Prefix, Double> scores = new HashMap<>();
-    private final LatencyStatistic goal;
+    private final Statistic goal;
     private final double within;
     private final double risk;
 
-    TuningRace(LatencyStatistic goal, double within, double risk) {
+    TuningRace(Statistic goal, double within, double risk) {
         this.goal = goal;
         this.within = within;
         this.risk = risk;
@@ -63,13 +63,13 @@ final class TuningRace {
     /** The points whose runs do not show what the study asks, even if they had this many runs. */
     Map<Double, Shortfall> shortfalls(int runs) {
         Map<Double, Shortfall> found = new TreeMap<>();
-        points.forEach((point, setting) -> setting.shortfallOf(runs).ifPresent(it -> found.put(point, it)));
+        points.forEach((point, setting) -> setting.shortfallOf(runs, goal).ifPresent(it -> found.put(point, it)));
         return found;
     }
 
     /** Whether the point clearly hangs too often. Its runs last until the limit, so it gets no more. */
     boolean isHopeless(double point) {
-        return at(point).sample(goal).isEmpty() || at(point).finished().areClearlyTooFew();
+        return at(point).estimate(goal).isEmpty() || at(point).finished().areClearlyTooFew();
     }
 
     /** The ratio of two points, over the runs that both have. */
@@ -77,16 +77,16 @@ final class TuningRace {
         int common = Math.min(runs(point), runs(baseline));
         return ratios.computeIfAbsent(
                 new Pair(new Prefix(point, common), new Prefix(baseline, common)),
-                pair -> pool(pair.candidate).over(pool(pair.baseline), goal, risk));
+                pair -> pool(pair.candidate).over(pool(pair.baseline), risk));
     }
 
-    private PooledLatencies pool(Prefix prefix) {
+    private Estimate pool(Prefix prefix) {
         SettingSummary all = at(prefix.point);
         return pools.computeIfAbsent(
                         prefix,
                         it -> PooledRuns.of(all.setting(), all.runs().subList(0, it.runs))
-                                .sample(goal))
-                .or(() -> all.sample(goal))
+                                .estimate(goal))
+                .or(() -> all.estimate(goal))
                 .orElseThrow();
     }
 
@@ -96,9 +96,9 @@ final class TuningRace {
         if (runs(point) >= fewest) {
             return ratio;
         }
-        double atLeast = at(point).sample(goal).orElseThrow().atLeast(goal, risk);
+        double atLeast = at(point).estimate(goal).orElseThrow().atLeast(risk);
         double low =
-                atLeast / at(leader).sample(goal).orElseThrow().interval(goal).high();
+                atLeast / at(leader).estimate(goal).orElseThrow().interval().high();
         return ratio.from(Double.isFinite(low) ? low : 0);
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +68,7 @@ class ComparisonTest {
                         Map.of(), first, second, Difference.between(first.latencies, second.latencies))),
                 List.of(first),
                 List.of(second),
-                Criterion.MEAN);
+                LatencyStatistic.MEAN);
     }
 
     private static Set<Criterion> worse(ComparedRuns first, ComparedRuns second) {

@@ -1,7 +1,6 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.model.Context;
-import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -50,8 +49,10 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final boolean mayProbePolicy;
     /** The longest timeout that the policy has given so far. */
     long longestTimeout;
-    /** Null unless a study measures the run. */
-    final MessageMeter meter;
+    /** What the timeout policy knows of the process, and where measures go. */
+    final ModelContext model;
+    /** Whether a study measures the run. */
+    final boolean isMeasured;
 
     final Counters counters = new Counters();
     /** How many rounds were closed, by cause and by the size of the heard-of set. */
@@ -100,7 +101,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
         this.site = site;
-        this.meter = ModelContext.of(site).meter();
+        this.model = ModelContext.of(site);
+        this.isMeasured = model.meter() != null;
         this.protocol = protocol;
         this.n = n;
         this.heardOf = new long[n + 1];

@@ -72,6 +72,10 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     private RoundMachine(SeededCoins coins, ProcessContext<P> context, Effects effects) {
         super(context, effects, context.protocol.host(context.n, context.self, context.coordinators, coins));
         this.coins = coins;
+        if (context.isMeasured) {
+            host.recordTo(context.model);
+        }
+        timing.askFor(host.process(), context.model);
     }
 
     /**

@@ -167,8 +167,8 @@ public final class RoundTimer {
     }
 
     private void startTimeout() {
-        if (context.meter != null) {
-            context.meter.armed(timeout);
+        if (context.isMeasured) {
+            context.model.armed(timeout, rounds.hasOutput());
         }
         deadline = rounds.now + timeout;
         attempt.armed(timeout);

@@ -1,5 +1,7 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.ElasticTimeout;
 import dev.earshot.runtime.policy.TimeoutPolicy;
@@ -47,11 +49,28 @@ public final class Timing {
     /** Whether the policy has been asked something and has not answered. */
     private boolean asking;
 
+    /** Whose timeouts these are, and where the policy can see that; both null until {@link #askFor}. */
+    private RoundProcess<?, ?> process;
+
+    private ModelContext model;
+
     Timing(Timeouts timeouts, RoundOrder kinds) {
         this.timeouts = timeouts;
         this.kinds = kinds;
         this.opened = LEARNS.get(timeouts.getClass()) ? new long[REMEMBERED] : null;
         this.hears = opened != null && !ElasticTimeout.gave(timeouts);
+    }
+
+    /** Lets a policy with this context see the process while it is asked for a timeout. */
+    void askFor(RoundProcess<?, ?> asker, ModelContext ofPolicy) {
+        process = asker;
+        model = ofPolicy;
+    }
+
+    private void show(RoundProcess<?, ?> asker) {
+        if (model != null) {
+            model.asksFor(asker);
+        }
     }
 
     void copyTo(Timing copy) {
@@ -122,7 +141,9 @@ public final class Timing {
 
     private long asked(int round, int kind, int ranOut) {
         asking = true;
+        show(process);
         long nanos = checked(round, timeouts.inRound(forPolicy(round, kind), kind, ranOut));
+        show(null);
         asking = false;
         return nanos;
     }

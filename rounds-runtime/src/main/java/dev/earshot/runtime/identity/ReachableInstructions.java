@@ -1,5 +1,7 @@
 package dev.earshot.runtime.identity;
 
+import dev.earshot.specs.engine.loading.RecordingCalls;
+import java.util.BitSet;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.loading.MethodBody;
@@ -197,7 +199,9 @@ final class ReachableInstructions {
         });
     }
 
-    private String body(AuthorsClass owner, MethodBody method) {
+    private String body(AuthorsClass owner, MethodBody compiled) {
+        BitSet recording = RecordingCalls.in(compiled, owner.type().getClassLoader());
+        MethodBody method = recording.isEmpty() ? compiled : compiled.retaining(i -> !recording.get(i));
         return descriptor(owner, method.descriptor()) + "\n"
                 + MethodText.of(
                         method,

@@ -58,6 +58,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         Arrays.fill(heardAt, Long.MIN_VALUE);
         heardAt[self] = Long.MAX_VALUE;
         this.site = ModelContext.of(context.site());
+        site.serves(() -> current == null ? 0 : current.number);
         this.environment = environment;
         this.outbox = outbox;
         this.sidelining = context.sidelining() == null ? null : new MemberSidelining(context, outbox);

@@ -2,10 +2,9 @@ package dev.earshot.runtime.model;
 
 import dev.earshot.specs.api.Internal;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongConsumer;
 
 /**
- * Counts what the processes of one run send, and the timeouts that their rounds get. Thread-safe.
+ * Counts what the processes of one run send, and knows who takes their measures. Thread-safe.
  *
  * @hidden
  */
@@ -22,11 +21,11 @@ public final class MessageMeter {
     }
 
     private final LongAdder[] sent = {new LongAdder(), new LongAdder(), new LongAdder()};
-    private final LongConsumer timeouts;
+    private final MeasureRecipient recipient;
 
-    /** A meter that hands each timeout, in nanoseconds, to a thread-safe consumer. */
-    public MessageMeter(LongConsumer timeouts) {
-        this.timeouts = timeouts;
+    /** A meter of a run whose measures go to this recipient. */
+    public MessageMeter(MeasureRecipient recipient) {
+        this.recipient = recipient;
     }
 
     /** Counts a message. */
@@ -39,8 +38,7 @@ public final class MessageMeter {
         return sent[purpose.ordinal()].sum();
     }
 
-    /** A round has got this timeout. */
-    public void armed(long nanos) {
-        timeouts.accept(nanos);
+    MeasureRecipient recipient() {
+        return recipient;
     }
 }

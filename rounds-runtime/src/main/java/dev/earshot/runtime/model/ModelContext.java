@@ -1,5 +1,9 @@
 package dev.earshot.runtime.model;
 
+import java.util.function.LongSupplier;
+import dev.earshot.specs.CoordinatedProcess;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.MeasureSink;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.api.Internal;
 import java.util.Map;
@@ -15,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-public final class ModelContext implements Context {
+public final class ModelContext implements Context, MeasureSink {
     /** What a model other than the timeout policy is for. Each role has its own random numbers; add new ones at the end. */
     public enum Role {
         DELAY,
@@ -25,10 +29,15 @@ public final class ModelContext implements Context {
     }
 
     /** What all sites of one process share. */
-    private static final class Time {
+    private static final class OfProcess {
         long origin;
         long now;
         boolean waits;
+        /** The number of the instance that the process has served last. */
+        LongSupplier instance = () -> 0;
+        /** The process for whose round the policy is being asked; null at other times. */
+        @Nullable
+        RoundProcess<?, ?> asking;
     }
 
     private final Map<Object, Object> ofRun;
@@ -37,7 +46,8 @@ public final class ModelContext implements Context {
     private final Pid receiver;
     private final int n;
     private final double rate;
-    private final Time time;
+    private final OfProcess shared;
+    private final MeasureRecipient recipient;
     private @Nullable RandomGenerator random;
 
     /**
@@ -46,18 +56,21 @@ public final class ModelContext implements Context {
      * @param ofRun a thread-safe map that the sites of one run share
      */
     public ModelContext(Map<Object, Object> ofRun, long seed, Pid process, int n, double rate) {
-        this(ofRun, mix(seed, process.index()), process, process, n, rate, new Time());
+        this(ofRun, mix(seed, process.index()), process, process, n, rate, new OfProcess());
     }
 
     private ModelContext(
-            Map<Object, Object> ofRun, long seed, Pid process, Pid receiver, int n, double rate, Time time) {
+            Map<Object, Object> ofRun, long seed, Pid process, Pid receiver, int n, double rate, OfProcess shared) {
         this.ofRun = ofRun;
         this.seed = seed;
         this.process = process;
         this.receiver = receiver;
         this.n = n;
         this.rate = rate;
-        this.time = time;
+        this.shared = shared;
+        this.recipient = ofRun.get(MessageMeter.class) instanceof MessageMeter meter
+                ? meter.recipient()
+                : MeasureRecipient.NOBODY;
     }
 
     /** The site of a process that shares nothing with the others. */
@@ -72,37 +85,80 @@ public final class ModelContext implements Context {
 
     /** The context of another model of this process. */
     public ModelContext as(Role role) {
-        return new ModelContext(ofRun, mix(seed, role.ordinal()), process, receiver, n, rate, time);
+        return new ModelContext(ofRun, mix(seed, role.ordinal()), process, receiver, n, rate, shared);
     }
 
     /** The context of a link from this process. */
     public ModelContext towards(int to) {
-        return new ModelContext(ofRun, mix(seed, ~to), process, Pid.of(to), n, 1, time);
+        return new ModelContext(ofRun, mix(seed, ~to), process, Pid.of(to), n, 1, shared);
     }
 
     /** Sets when the run began, for a driver whose clock does not start at 0. */
     public void startedAt(long origin) {
-        time.origin = origin;
-        time.now = origin;
+        shared.origin = origin;
+        shared.now = origin;
     }
 
     /** Lets the run begin with the first event of the process. */
     public void startsAtFirstEvent() {
-        time.waits = true;
+        shared.waits = true;
     }
 
     /** Sets the driver's time, for all sites of the process. */
     public void at(long now) {
-        if (time.waits) {
-            time.waits = false;
-            time.origin = now;
+        if (shared.waits) {
+            shared.waits = false;
+            shared.origin = now;
         }
-        time.now = now;
+        shared.now = now;
     }
 
     /** The meter of the run; null unless a study measures it. */
     public @Nullable MessageMeter meter() {
         return (MessageMeter) ofRun.get(MessageMeter.class);
+    }
+
+    /** Says where the process finds the number of the instance that it has served last. */
+    public void serves(LongSupplier instance) {
+        shared.instance = instance;
+    }
+
+    /** The policy is about to be asked for a timeout of this process; null once it has answered. */
+    public void asksFor(@Nullable RoundProcess<?, ?> asking) {
+        shared.asking = asking;
+    }
+
+    @Override
+    public boolean coordinates() {
+        RoundProcess<?, ?> asking = shared.asking;
+        if (asking == null) {
+            return Context.super.coordinates();
+        }
+        if (asking instanceof CoordinatedProcess<?, ?> coordinated) {
+            return process.equals(coordinated.coord());
+        }
+        throw new IllegalStateException(asking.getClass().getSimpleName()
+                + " names no coordinator; let it extend CoordinatedProcess, and override coord()");
+    }
+
+    /** A round of the process has got this timeout. */
+    public void armed(long nanos, boolean hasResult) {
+        recipient.armed(shared.instance.getAsLong(), nanos, hasResult);
+    }
+
+    @Override
+    public void recordValue(String name, double value) {
+        recipient.value(shared.instance.getAsLong(), name, value);
+    }
+
+    @Override
+    public void recordEvent(String name, boolean happened) {
+        recipient.event(shared.instance.getAsLong(), name, happened);
+    }
+
+    @Override
+    public void refuse(String name, String reason) {
+        recipient.refuse(name, reason);
     }
 
     /** The one object that the run has under this key. */
@@ -127,7 +183,7 @@ public final class ModelContext implements Context {
 
     @Override
     public long now() {
-        long elapsed = time.now - time.origin;
+        long elapsed = shared.now - shared.origin;
         return rate == 1 ? elapsed : (long) (elapsed * rate);
     }
 

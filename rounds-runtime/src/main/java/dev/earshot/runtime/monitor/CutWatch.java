@@ -3,7 +3,6 @@ package dev.earshot.runtime.monitor;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.Ahead.Done;
 import dev.earshot.runtime.monitor.Ahead.Failed;
 import dev.earshot.runtime.monitor.RunRecord.Closed;
@@ -56,7 +55,7 @@ import java.util.function.Supplier;
  * @hidden
  */
 @Internal
-public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver<P> {
+public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWatch<P> {
     private final Protocol<P> protocol;
     private final List<Object> inputs;
     private final Consumer<BrokenRun> onBroken;
@@ -324,7 +323,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         initialised(PidSet.of(p));
     }
 
-    /** Ends the run here, whatever its processes do later, and checks the pending cuts. */
+    @Override
     public synchronized void finish() {
         initialised(awaited);
         ahead.stopAll();
@@ -494,33 +493,30 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         return cut.round();
     }
 
-    /** How much of the run was checked, and where claims held. */
+    @Override
     public synchronized Looked looked() {
         return Looked.at(cuts, claims.held());
     }
 
-    /**
-     * The first claim that was false, with the run that led there.
-     *
-     * @throws ProtocolException if the code of a claim threw
-     */
+    @Override
     public synchronized Optional<BrokenRun> broken() {
         check();
         return Optional.ofNullable(broken);
     }
 
-    /**
-     * The first assumption on heard-of sets that the run did not keep, and in which round, the first being 1.
-     *
-     * @throws ProtocolException if the code of a claim threw
-     */
+    @Override
     public synchronized Optional<String> brokenAssumption() {
         check();
         return assumption();
     }
 
     private Optional<String> assumption() {
-        return facts.broken().map(it -> "\"" + it.assumption() + "\" in round " + (it.round() + 1));
+        return facts.broken().map(it -> breach(it.assumption(), it.round()));
+    }
+
+    /** How {@link #brokenAssumption} names an assumption that was broken in this round, counted from 0. */
+    static String breach(String assumption, int round) {
+        return "\"" + assumption + "\" in round " + (round + 1);
     }
 
     /**

@@ -1,9 +1,12 @@
 package dev.earshot.runtime.monitor;
 
+import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.Spec.Claim;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 @NullMarked
-public final class DeferredWatch<P extends RoundProcess<?, ?>> implements RunObserver<P> {
+public final class DeferredWatch<P extends RoundProcess<?, ?>> implements InstanceWatch<P> {
     private final Protocol<P> protocol;
     private final List<Object> inputs;
     private final CutWalker<P> walker;
@@ -113,35 +116,60 @@ public final class DeferredWatch<P extends RoundProcess<?, ?>> implements RunObs
         reference().failed(p, round, heardOf, failure);
     }
 
-    /**
-     * Ends the instance here, whatever its processes do later, and checks it.
-     *
-     * @throws dev.earshot.specs.ProtocolException if the code of a claim threw, or processes share state
-     */
-    public RoundTally finish() {
-        if (reference == null) {
+    /** @throws dev.earshot.specs.ProtocolException if the code of a claim threw, or processes share state */
+    @Override
+    public void finish() {
+        if (reference == null && path == null) {
             path = walker.follow(inputs, logs).orElse(null);
         }
-        if (path != null) {
-            walker.refuseSharing();
-            return new RoundTally(protocol, path);
+        if (path == null) {
+            reference().finish();
         }
-        reference().finish();
-        if (reference().broken().isEmpty()) {
-            // the reference may have been made after the change
+        if (broken().isEmpty()) {
+            // the reference would miss a change from before it was made
             walker.refuseSharing();
         }
-        return new RoundTally(reference().facts());
+    }
+
+    /** What a study counts of the finished instance. */
+    public RoundTally tally() {
+        return path == null ? new RoundTally(reference().facts()) : new RoundTally(protocol, path);
     }
 
     /** Whether the walker has passed the finished instance, so that no {@link CutWatch} was needed. */
-    public boolean hasPassed() {
+    boolean hasPassed() {
         return path != null;
     }
 
-    /** As {@link CutWatch#broken()}. Before {@link #finish}, a violation may not have been found yet. */
+    @Override
+    public Looked looked() {
+        if (path == null) {
+            return reference().looked();
+        }
+        int last = path.last().round();
+        Map<String, Long> held = new LinkedHashMap<>();
+        for (Claim<P> claim : protocol.spec().claims()) {
+            if (claim.kind() != Claim.Kind.REACHABLE) {
+                long asked = 0;
+                for (int round = 0; round <= last; round++) {
+                    asked += ClaimWatch.isAsked(protocol, claim, round, round > 0) ? 1 : 0;
+                }
+                held.put(claim.name(), asked);
+            }
+        }
+        return Looked.at(last + 1, held);
+    }
+
+    @Override
     public Optional<BrokenRun> broken() {
         return path != null || reference == null ? Optional.empty() : reference.broken();
+    }
+
+    @Override
+    public Optional<String> brokenAssumption() {
+        return path == null
+                ? reference().brokenAssumption()
+                : path.last().breach().map(it -> CutWatch.breach(it.assumption(), it.round()));
     }
 
     /** As {@link CutWatch#undefined(Pid, ProcessFailure)}. */

@@ -1,5 +1,8 @@
 package dev.earshot.runtime.sim;
 
+import dev.earshot.runtime.monitor.CutWalker;
+import dev.earshot.runtime.monitor.CheckedCuts;
+import dev.earshot.runtime.monitor.InstanceWatch;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
@@ -46,20 +49,22 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
     private final List<Object> inputs;
     private final List<Result> results;
     private final Recorder<P> recorder;
-    private final CutWatch<P> watch;
+    private final InstanceWatch<P> watch;
     private final RunObserver<P> observer;
     private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
     private ProcessFailure failure;
     private int missing;
 
-    private Episode(Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs) {
+    private Episode(Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs, Optional<CheckedCuts> checked) {
         this.simulation = simulation;
         this.number = number;
         this.inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
         this.results = new ArrayList<>(Collections.nCopies(inputs.size(), null));
         this.missing = inputs.size();
         this.recorder = new Recorder<>(protocol, inputs);
-        this.watch = new CutWatch<>(protocol, inputs, broken -> {});
+        this.watch = checked.isPresent()
+                ? new CutWalker<>(protocol, checked.get()).watch(this.inputs)
+                : new CutWatch<>(protocol, inputs, broken -> {});
         this.observer = RunObserver.both(RunObserver.both(recorder, watch), new HelpObserver());
     }
 
@@ -76,8 +81,18 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
     /** Starts an instance with this number and these inputs, of p0, p1, …, in the simulation, now. */
     public static <P extends RoundProcess<?, ?>> Episode<P> start(
             Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs) {
+        return start(simulation, protocol, number, inputs, Optional.empty());
+    }
+
+    /**
+     * The same for one of many episodes.
+     *
+     * @param checked what need not be checked again; with it, a violation may be found only at the {@link #finish}
+     */
+    public static <P extends RoundProcess<?, ?>> Episode<P> start(
+            Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs, Optional<CheckedCuts> checked) {
         protocol.requireGiven(inputs);
-        Episode<P> episode = new Episode<>(simulation, protocol, number, inputs);
+        Episode<P> episode = new Episode<>(simulation, protocol, number, inputs, checked);
         simulation.start(number, inputs, episode, true);
         return episode;
     }

@@ -1,5 +1,6 @@
 package dev.earshot.protocols.progress;
 
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.ProcessFailure;
@@ -28,7 +29,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
 
     private LoadedGroup(Protocol<P> protocol, Parameters parameters) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(timeout -> {})));
+                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(MeasureRecipient.NOBODY)));
         this.inputs = protocol.someInputs(parameters.n());
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.protocols.progress;
 
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.Cause;
@@ -28,7 +29,7 @@ final class SickGroup<P extends RoundProcess<?, ?>> {
 
     private SickGroup(Protocol<P> protocol, Parameters parameters, PidSet healthy) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(timeout -> {})));
+                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(MeasureRecipient.NOBODY)));
         this.inputs = protocol.someInputs(parameters.n());
         this.healthy = healthy;
     }

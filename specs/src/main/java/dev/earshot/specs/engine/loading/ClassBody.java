@@ -32,10 +32,15 @@ public record ClassBody(List<String> supertypes, Map<String, Operand> fields, So
             if (in == null) {
                 throw new IOException("its class loader has no resource " + file);
             }
-            return read(ConstantPool.of(in.readAllBytes()));
+            return of(in.readAllBytes());
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new IOException(file + " is damaged", e);
         }
+    }
+
+    /** Reads a class file that is known to be well-formed. */
+    public static ClassBody of(byte[] file) throws IOException {
+        return read(ConstantPool.of(file));
     }
 
     private static ClassBody read(ConstantPool pool) throws IOException {

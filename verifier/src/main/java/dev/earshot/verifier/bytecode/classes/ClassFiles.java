@@ -96,6 +96,10 @@ public final class ClassFiles {
             if (bytes == null) {
                 return Optional.empty();
             }
+            if ((options & ClassReader.SKIP_FRAMES) != 0) {
+                return Optional.of(ClassWithoutMeasures.parse(type, bytes.readAllBytes(), options));
+            }
+            // the code is to run again, and its frames must fit
             ClassNode node = new ClassNode();
             new ClassReader(bytes).accept(node, options);
             return Optional.of(node);

@@ -39,6 +39,14 @@ final class ProcessMeanings {
         addOfGroup(table, "right()", call -> inTurn(Terms.add(position(call), Terms.integer(1))));
         table.add(process, "coin()", ProcessMeanings::toss);
         table.add(Mailbox.class, "commonCoin()", ProcessMeanings::commonCoin);
+        table.add(process, "recordValue(String, DoubleSupplier)", ProcessMeanings::refuseRecording);
+        table.add(process, "recordEvent(String, BooleanSupplier)", ProcessMeanings::refuseRecording);
+    }
+
+    /** A call of the usual form is not in the code that is read. */
+    private static Val refuseRecording(Call call) {
+        throw call.refusal("this call of " + call.name() + " computes its arguments, which may change the run; call it on"
+                + " the process itself, with a constant name and a lambda");
     }
 
     /** One constant for each round. */

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.explore.independence;
 
+import dev.earshot.verifier.bytecode.classes.ClassWithoutMeasures;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,9 +83,8 @@ final class ClassCode {
     private final List<Method> methods;
 
     /** Reads a class file. */
-    ClassCode(byte[] bytes) {
-        ClassNode type = new ClassNode();
-        new ClassReader(bytes).accept(type, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    ClassCode(Class<?> loaded, byte[] bytes) throws IOException {
+        ClassNode type = ClassWithoutMeasures.parse(loaded, bytes, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         this.methods =
                 type.methods.stream().map(method -> method(type.name, method)).toList();
     }

@@ -90,7 +90,7 @@ final class Classes {
     private static ClassCode read(Class<?> type) {
         String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
         try (InputStream file = type.getResourceAsStream(resource)) {
-            return file == null ? null : new ClassCode(file.readAllBytes());
+            return file == null ? null : new ClassCode(type, file.readAllBytes());
         } catch (IOException | RuntimeException e) {
             return null;
         }

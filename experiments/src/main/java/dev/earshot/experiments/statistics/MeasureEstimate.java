@@ -1,0 +1,138 @@
+package dev.earshot.experiments.statistics;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A {@link Measure} over some runs: all their totals over all their counts. The interval takes the run as the unit.
+ *
+ * <p>A sample can miss rare events, so the upper bound of a count or a share allows for ln(1 / risk) further ones. Five
+ * runs without an event in 10,000 instances, for example, give 0 [0, 0.00037].
+ */
+@NullMarked
+public final class MeasureEstimate implements Estimate {
+    /** In a ratio, a sample without events counts as having this many (J. B. S. Haldane, 1956). */
+    private static final double EVENTS_FOR_NONE = 0.5;
+
+    /** What the run with this seed has of the measure. */
+    public record OfRun(long seed, MeasureSum sum) {}
+
+    private final Measure measure;
+    private final MeasureSum.Kind kind;
+    private final RatioEstimator ratio = new RatioEstimator();
+    private double total;
+    private double count;
+    private boolean isSigned;
+
+    private MeasureEstimate(Measure measure, List<OfRun> runs) {
+        this.measure = measure;
+        this.kind = runs.get(0).sum().kind();
+        for (OfRun run : runs) {
+            ratio.add(run.seed(), run.sum().total(), (double) run.sum().count());
+            total += run.sum().total();
+            count += (double) run.sum().count();
+            isSigned |= run.sum().total() < 0;
+        }
+    }
+
+    /** Of these runs; empty if they have counted nothing, or disagree on the kind of the measure. */
+    public static Optional<MeasureEstimate> of(Measure measure, List<OfRun> runs) {
+        List<OfRun> counted = runs.stream().filter(run -> run.sum().count() > 0).toList();
+        return counted.stream().map(run -> run.sum().kind()).distinct().count() == 1
+                ? Optional.of(new MeasureEstimate(measure, counted))
+                : Optional.empty();
+    }
+
+    /** What its value means. */
+    public MeasureSum.Kind kind() {
+        return kind;
+    }
+
+    /** Whether it is negative in some run, so that a ratio of two such values means nothing. */
+    public boolean isSigned() {
+        return isSigned;
+    }
+
+    @Override
+    public Measure statistic() {
+        return measure;
+    }
+
+    @Override
+    public double value() {
+        return ratio.estimate();
+    }
+
+    @Override
+    public Interval interval() {
+        return interval(CostRatio.RISK);
+    }
+
+    private Interval interval(double risk) {
+        Interval sampled = ratio.signedInterval(risk);
+        if (isSigned || !sampled.isBounded()) {
+            return sampled;
+        }
+        double high = value() + StrictMath.hypot(sampled.high() - value(), unseen(risk) / count);
+        return new Interval(
+                Math.max(0, sampled.low()), value(), kind == MeasureSum.Kind.SHARE ? Math.min(1, high) : high);
+    }
+
+    /** How many events a sample of this size can have missed. */
+    private double unseen(double risk) {
+        return kind == MeasureSum.Kind.MEAN ? 0 : -StrictMath.log(risk);
+    }
+
+    @Override
+    public boolean isLowerBound() {
+        return false;
+    }
+
+    @Override
+    public boolean hasTooFew() {
+        return false;
+    }
+
+    @Override
+    public double atLeast(double risk) {
+        return 0;
+    }
+
+    @Override
+    public CostRatio over(Estimate baseline, double risk) {
+        MeasureEstimate other = (MeasureEstimate) baseline;
+        int runs = Math.min(ratio.units(), other.ratio.units());
+        if (isSigned || other.isSigned || runs < 2) {
+            return CostRatio.of(1, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, runs);
+        }
+        if (total > 0 && other.total > 0) {
+            return ratio.over(other.ratio, risk).allowing(other.unseen(risk) / other.total, unseen(risk) / total);
+        }
+        // a zero has no logarithm, so the bounds are those of the two intervals
+        Interval top = interval(risk);
+        Interval bottom = other.interval(risk);
+        if (top.high() == 0 || bottom.high() == 0) {
+            return overOrOfNothing(top, bottom, runs);
+        }
+        double estimate = aboveZero() / other.aboveZero();
+        return CostRatio.of(
+                estimate,
+                Math.max(0, StrictMath.log(estimate * bottom.high() / top.low())),
+                Math.max(0, StrictMath.log(top.high() / bottom.low() / estimate)),
+                runs);
+    }
+
+    /** The ratio where all numbers of one side are 0. It is certain if the other side is certain to be 0, or above. */
+    private static CostRatio overOrOfNothing(Interval top, Interval bottom, int runs) {
+        if (top.high() == bottom.high()) {
+            return CostRatio.of(1, 0, 0, runs);
+        }
+        double margin = top.low() > 0 || bottom.low() > 0 ? 0 : Double.POSITIVE_INFINITY;
+        return CostRatio.of(top.estimate() / bottom.estimate(), margin, margin, runs);
+    }
+
+    private double aboveZero() {
+        return (total > 0 ? total : EVENTS_FOR_NONE) / count;
+    }
+}

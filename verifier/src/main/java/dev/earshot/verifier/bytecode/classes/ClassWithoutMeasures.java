@@ -1,0 +1,49 @@
+package dev.earshot.verifier.bytecode.classes;
+
+import dev.earshot.specs.engine.loading.ClassBody;
+import dev.earshot.specs.engine.loading.MethodBody;
+import dev.earshot.specs.engine.loading.RecordingCalls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Parses a class file without its {@link RecordingCalls}, so that every analysis sees the code as it is without them. */
+@NullMarked
+public final class ClassWithoutMeasures {
+    private ClassWithoutMeasures() {}
+
+    /** @param options those of {@link ClassReader#accept} */
+    public static ClassNode parse(Class<?> type, byte[] file, int options) throws IOException {
+        ClassNode node = new ClassNode();
+        new ClassReader(file).accept(node, options);
+        for (MethodNode method : node.methods) {
+            if (mayRecord(method)) {
+                MethodBody body = Objects.requireNonNull(ClassBody.of(file).methods().get(method.name + method.desc));
+                // labels, lines and frames are no operations
+                List<AbstractInsnNode> operations = Stream.of(method.instructions.toArray())
+                        .filter(it -> it.getOpcode() >= 0)
+                        .toList();
+                RecordingCalls.in(body, type.getClassLoader()).stream()
+                        .mapToObj(operations::get)
+                        .forEach(method.instructions::remove);
+            }
+        }
+        return node;
+    }
+
+    private static boolean mayRecord(MethodNode method) {
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof MethodInsnNode call && RecordingCalls.isNamed(call.name, call.desc)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
