@@ -376,6 +376,8 @@ class LauncherTest {
         "simulate --runs=1000000 X, '', -XX:MaxInlineLevel=6",
         "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
         "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2",
+        "experiment --set n=5 --set instances=1000, '', -XX:TieredStopAtLevel=1",
+        "experiment --set n=5 --set=instances=50000, '', -XX:MaxInlineLevel=6",
         "log serve group.conf p0, '', -XX:MaxInlineLevel=6",
         "log local, '', -XX:MaxInlineLevel=6",
         "log serve group.conf p0, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",

@@ -107,11 +107,12 @@ class RuntimeHelpTest {
                 .contains("  fell back", "  4 of 4", "  0 of 4", "  fallback: 4 instances fell back to timed rounds\n")
                 .contains(" refuted=0 fell_back=4");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
+                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)(,[^,]*){5}$", "$1"))
                 .containsExactly("fell_back,overridden", "1,1", "1,1", "1,1", "1,1", "0,0", "0,0", "0,0", "0,0");
         assertThat(folder.resolve("e/report.html"))
                 .content()
-                .contains("fallback: 4 instances", "<td>4 of 4</td>")
+                .contains("fallback: 4 instances", ">4 of 4</td>")
                 .doesNotContain("warning:");
         assertThat(study.run("--out", "e").out()).isEqualTo(ran.out());
     }

@@ -50,8 +50,8 @@ class SidelinedStudiesTest {
         assertThat(folder.resolve("e/report.html")).content().contains(line);
         assertThat(folder.resolve("e/runs.csv"))
                 .content()
-                .contains(",overridden,sidelined,sidelined_processes,warm_up_instances,longest_gap_ns,length_ns\n")
-                .containsPattern("," + instances + ",0,[0-9]*,[0-9]+,[0-9]+\n$");
+                .contains(",overridden,sidelined,sidelined_processes,warm_up_instances,longest_gap_ns,length_ns,measures,")
+                .containsPattern("," + instances + ",0,[0-9]*,[0-9]+,[0-9]+,m1 ");
     }
 
     @Test
@@ -61,7 +61,7 @@ class SidelinedStudiesTest {
         assertThat(study.run("--out", "e").out()).contains("RESULT ").doesNotContain("sidelined");
         assertThat(folder.resolve("e/report.html")).content().doesNotContain("sidelined");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(1))
-                .containsPattern(",0,,[0-9]*,[0-9]+,[0-9]+$");
+                .containsPattern(",0,,[0-9]*,[0-9]+,[0-9]+,m1 ");
         assertThat(study.cells().at("/0/origins/sidelined")).hasToString("{\"instances\":0,\"processes\":[]}");
     }
 
@@ -146,7 +146,8 @@ class SidelinedStudiesTest {
         assertThat(summary).containsPattern("\"sidelined\"\\s*:\\s*\\{\\s*\"instances\"\\s*:\\s*0,");
         assertThat(resumed.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
-                .as("without the five columns that are newer")
+                .as("without the columns that are newer")
+                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst("(,[^,]*){5}$", ""))
                 .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }

@@ -330,7 +330,8 @@ class StudyFolderTest {
 
         assertThat(ran.out()).as(ran.err()).contains("RESULT runs=8 ").doesNotContain("0.8.0");
         assertThat(Files.readAllLines(work.resolve("e/runs.csv")))
-                .as("without the column that is newer")
+                .as("without the columns that are newer")
+                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
                 .containsAll(Files.readAllLines(frozen.resolve("runs.csv")));
     }

@@ -59,6 +59,21 @@ class PluralityTest {
     }
 
     @Test
+    void integers_give_the_value_that_counting_gives() {
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            int[] pool = {Integer.MIN_VALUE, -1, 0, 1, 1000, Integer.MAX_VALUE};
+            Integer[] slots = new Integer[1 + random.nextInt(60)];
+            Arrays.setAll(slots, q -> q > 0 && random.nextInt(5) == 0 ? null : pool[random.nextInt(pool.length)]);
+            List<BigDecimal> values = Arrays.stream(slots).filter(Objects::nonNull).map(BigDecimal::new).toList();
+
+            assertThat(Plurality.smallestOf(slots, values.size()))
+                    .as("seed %d", seed)
+                    .isEqualTo(byCountingEach(values).intValue());
+        }
+    }
+
+    @Test
     void two_thousand_values_take_forty_comparisons_each_at_most() {
         for (int different : List.of(2, 50, 2000)) {
             AtomicInteger calls = new AtomicInteger();

@@ -1,5 +1,6 @@
 package dev.earshot.cli.releases;
 
+import dev.earshot.cli.RunRows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -159,7 +160,8 @@ class UpgradedStudyTest {
 
         assertThat(more.exit()).as(more.err()).isZero();
         assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
-                .as("without the column that is newer")
+                .as("without the columns that are newer")
+                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
                 .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }

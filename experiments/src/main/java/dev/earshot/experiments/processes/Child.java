@@ -56,7 +56,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     /** Those drawn so far; the parent names them by their indices. */
     private final List<Incident> incidents = new ArrayList<>();
 
-    private final MessageMeter meter = new MessageMeter(MeasureRecipient.NOBODY);
+    private final MessageMeter meter = new MessageMeter(new MeasureRecipient() {});
     private final History<P> history;
     private final OutputStream file;
     private Member<?, ?> member;

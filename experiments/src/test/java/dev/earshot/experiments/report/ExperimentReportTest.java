@@ -98,7 +98,7 @@ class ExperimentReportTest {
                 loss    | 3 | timeout: [10ms, 20ms]; loss: [0, 0.01, 0.02]; n: [3, 4, 5]
                 n       | 7 | timeout: [10ms, 20ms]; n: [3, 4, 5, 6, 7, 8, 9]
                 """)
-    void a_colour_stands_for_one_value_on_the_whole_page(String key, int colours, String grid) throws Exception {
+    void a_colour_stands_for_one_value_of_a_key_and_no_two_timeouts_share_one(String key, int colours, String grid) throws Exception {
         written(
                 "protocol: ToyOneThirdRule\ndelay: 2ms\nduration: 50ms\nrepetitions: 2\n" + grid.replace("; ", "\n"),
                 folder);
@@ -109,6 +109,11 @@ class ExperimentReportTest {
 
         Map<String, Set<String>> meanings = new HashMap<>();
         for (String panel : page.split("<svg", -1)) {
+            List<MatchResult> legend = legendEntry.matcher(panel).results().toList();
+            if (!key.equals("timeout") && legend.stream().anyMatch(entry -> entry.group(2).contains("timeout="))) {
+                assertThat(legend).extracting(entry -> entry.group(1)).doesNotHaveDuplicates();
+                continue;
+            }
             // a value that the legend does not name is in the panel's heading or title
             legendEntry
                     .matcher(panel)
@@ -144,7 +149,7 @@ class ExperimentReportTest {
             }
         }
         ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of(), file -> {});
-        return Files.readString(folder.resolve("report.html")).replace("</td><td>", " | ");
+        return Files.readString(folder.resolve("report.html")).replaceAll("</td><td[^>]*>", " | ");
     }
 
     @Tag("medium")

@@ -53,7 +53,7 @@ class RankingTest {
 
     private String page(Summary summary) throws Exception {
         ExperimentReport.write(summary, folder, Map.of(), file -> {});
-        return Files.readString(folder.resolve("report.html")).replace("</td><td>", " | ");
+        return Files.readString(folder.resolve("report.html")).replaceAll("</td><td[^>]*>", " | ");
     }
 
     @Test

@@ -8,7 +8,7 @@ import dev.earshot.specs.RoundProcess;
 /** Passes effects on and tells an observer. */
 final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
     private final Effects effects;
-    private RunObserver<? super P> observer;
+    private final RunObserver<? super P> observer;
     private final Pid self;
     private RoundMachine<P> machine;
 
@@ -18,16 +18,11 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
         this.self = self;
     }
 
-    /** Tells another observer from now on. */
-    void observeBy(RunObserver<? super P> next) {
-        observer = next;
-    }
-
     static <P extends RoundProcess<?, ?>> RoundMachine<P> machine(
             ProcessContext<P> context, Effects effects, RunObserver<? super P> observer) {
         ObservedEffects<P> observed = new ObservedEffects<>(effects, observer, context.self());
         observed.machine = new RoundMachine<>(
-                context, observed, (round, outcome) -> observed.observer.tossed(context.self(), round, outcome));
+                context, observed, (round, outcome) -> observer.tossed(context.self(), round, outcome));
         return observed.machine;
     }
 

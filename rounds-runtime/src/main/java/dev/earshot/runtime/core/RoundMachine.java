@@ -140,14 +140,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         context.protocol.fields().copy(context.pristine, host.process());
         host.moveTo(0);
         tally = null;
-        originals = null;
         clear();
-    }
-
-    /** Gives a renewed machine, which was made for an observer, that of its next instance. */
-    @SuppressWarnings("unchecked")
-    public void observeBy(RunObserver<? super P> observer) {
-        ((ObservedEffects<P>) effects).observeBy(observer);
     }
 
     /** A message came. */

@@ -7,12 +7,11 @@ import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Reuses the machines of one process. Those that tell an observer are kept apart. */
+/** Reuses the machines of one process. An observed instance gets a machine of its own. */
 final class MachinePool<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
     private final Effects effects;
     private final Deque<LiveInstance<P>> spare = new ArrayDeque<>();
-    private final Deque<LiveInstance<P>> spareObserved = new ArrayDeque<>();
 
     MachinePool(ProcessContext<P> context, Effects effects) {
         this.context = context;
@@ -22,12 +21,10 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
     /** Returns an unstarted machine. Exceptions from the constructor of the process pass through. */
     LiveInstance<P> forInstance(long number, Instance<P> instance) {
         boolean observed = instance.observer() != null;
-        LiveInstance<P> it = (observed ? spareObserved : spare).pollLast();
+        LiveInstance<P> it = observed ? null : spare.pollLast();
         if (it == null) {
             it = new LiveInstance<>();
             it.machine = observed ? context.machine(effects, instance.observer()) : context.machine(effects);
-        } else if (observed) {
-            it.machine.observeBy(instance.observer());
         }
         it.number = number;
         it.instance = instance;
@@ -42,12 +39,13 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
         it.resultDate = PastResults.UNDATED;
         it.reported = false;
         it.gone = PidSet.empty();
-        it.machine.renew();
-        (observed ? spareObserved : spare).addLast(it);
+        if (!observed) {
+            it.machine.renew();
+            spare.addLast(it);
+        }
     }
 
     void clear() {
         spare.clear();
-        spareObserved.clear();
     }
 }

@@ -12,9 +12,6 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public interface MeasureRecipient {
-    /** Drops everything. */
-    MeasureRecipient NOBODY = new MeasureRecipient() {};
-
     /** A round has got this timeout, at a process that has its result already or not. */
     default void armed(long instance, long nanos, boolean hasResult) {}
 

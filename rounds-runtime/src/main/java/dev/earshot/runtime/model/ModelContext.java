@@ -70,7 +70,7 @@ public final class ModelContext implements Context, MeasureSink {
         this.shared = shared;
         this.recipient = ofRun.get(MessageMeter.class) instanceof MessageMeter meter
                 ? meter.recipient()
-                : MeasureRecipient.NOBODY;
+                : new MeasureRecipient() {};
     }
 
     /** The site of a process that shares nothing with the others. */

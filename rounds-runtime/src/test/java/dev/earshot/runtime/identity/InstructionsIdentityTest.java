@@ -58,6 +58,10 @@ class InstructionsIdentityTest {
     /** Texts, each followed by its replacement. */
     private static final String[][] IGNORED = {
         {MEMBERS, "// a comment\n\n\n"},
+        {
+            "if (rare > unusual) {",
+            "recordValue(\"rare\", () -> rare / 3.0); recordEvent(\"none\", () -> in.isEmpty()); if (rare > unusual) {"
+        },
         {"rare", "few", "floor", "least", "offer ->", "o ->", "offer.worth", "o.worth"},
         {"/*round*/", "@Override public boolean enough(Mailbox<Offer> in) { return in.count(o -> true) > 1; }"},
         {"/*limits*/", "static final List<Integer> FOR_CLAIMS = List.of(1, 2); static int unused() { return 3; }"},

@@ -29,7 +29,7 @@ final class LoadedGroup<P extends RoundProcess<?, ?>> {
 
     private LoadedGroup(Protocol<P> protocol, Parameters parameters) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(MeasureRecipient.NOBODY)));
+                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(new MeasureRecipient() {})));
         this.inputs = protocol.someInputs(parameters.n());
     }
 

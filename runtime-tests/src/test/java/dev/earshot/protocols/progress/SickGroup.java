@@ -29,7 +29,7 @@ final class SickGroup<P extends RoundProcess<?, ?>> {
 
     private SickGroup(Protocol<P> protocol, Parameters parameters, PidSet healthy) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(MeasureRecipient.NOBODY)));
+                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(new MeasureRecipient() {})));
         this.inputs = protocol.someInputs(parameters.n());
         this.healthy = healthy;
     }

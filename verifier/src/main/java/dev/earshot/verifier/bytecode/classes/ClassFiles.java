@@ -96,13 +96,7 @@ public final class ClassFiles {
             if (bytes == null) {
                 return Optional.empty();
             }
-            if ((options & ClassReader.SKIP_FRAMES) != 0) {
-                return Optional.of(ClassWithoutMeasures.parse(type, bytes.readAllBytes(), options));
-            }
-            // the code is to run again, and its frames must fit
-            ClassNode node = new ClassNode();
-            new ClassReader(bytes).accept(node, options);
-            return Optional.of(node);
+            return Optional.of(ClassWithoutMeasures.parse(type, bytes.readAllBytes(), options));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -23,6 +24,13 @@ public final class ClassWithoutMeasures {
     public static ClassNode parse(Class<?> type, byte[] file, int options) throws IOException {
         ClassNode node = new ClassNode();
         new ClassReader(file).accept(node, options);
+        if (node.methods.stream().noneMatch(ClassWithoutMeasures::mayRecord)) {
+            return node;
+        }
+
+        // a compressed frame refers to the one before it, which may go
+        node = new ClassNode();
+        new ClassReader(file).accept(node, options | ClassReader.EXPAND_FRAMES);
         for (MethodNode method : node.methods) {
             if (mayRecord(method)) {
                 MethodBody body = Objects.requireNonNull(ClassBody.of(file).methods().get(method.name + method.desc));
@@ -33,9 +41,25 @@ public final class ClassWithoutMeasures {
                 RecordingCalls.in(body, type.getClassLoader()).stream()
                         .mapToObj(operations::get)
                         .forEach(method.instructions::remove);
+                removeEmptiedFrames(method);
             }
         }
         return node;
+    }
+
+    /** Of two frames without an operation between them, the later one holds for both. */
+    private static void removeEmptiedFrames(MethodNode method) {
+        AbstractInsnNode pending = null;
+        for (AbstractInsnNode node : method.instructions.toArray()) {
+            if (node instanceof FrameNode) {
+                if (pending != null) {
+                    method.instructions.remove(pending);
+                }
+                pending = node;
+            } else if (node.getOpcode() >= 0) {
+                pending = null;
+            }
+        }
     }
 
     private static boolean mayRecord(MethodNode method) {
