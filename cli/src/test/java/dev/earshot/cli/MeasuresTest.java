@@ -67,7 +67,8 @@ class MeasuresTest {
             public void update(Mailbox<Integer> in) {
                 if (!decided()) {
                     recordEvent("late", () -> position() == 0 && !in.isComplete());
-                    recordValue("place", () -> mistake == 2 ? Double.NaN : mistake == 3 ? 1 / (3 - mistake) : position());
+                    recordValue(
+                            "place", () -> mistake == 2 ? Double.NaN : mistake == 3 ? 1 / (3 - mistake) : position());
                     decide(0);
                 }
                 if (mistake == 4) {
@@ -108,9 +109,17 @@ class MeasuresTest {
     /** Writes a study of two processes; later lines replace earlier ones with the same key. */
     private String study(String... lines) throws IOException {
         List<String> all = Stream.concat(
-                        Stream.of("experiment: s", "protocol: " + BEAT + "(mistake=0)", "n: 2", "timeout: 20ms",
-                                "delay: exponential(0ms, mean 20ms)", "load: every(1s)", "catch-up: never",
-                                "rules: plain + quiet", "instances: 200", "repetitions: 5")
+                        Stream.of(
+                                        "experiment: s",
+                                        "protocol: " + BEAT + "(mistake=0)",
+                                        "n: 2",
+                                        "timeout: 20ms",
+                                        "delay: exponential(0ms, mean 20ms)",
+                                        "load: every(1s)",
+                                        "catch-up: never",
+                                        "rules: plain + quiet",
+                                        "instances: 200",
+                                        "repetitions: 5")
                                 .filter(usual -> Stream.of(lines).noneMatch(it -> it.startsWith(usual.split(" ")[0]))),
                         Stream.of(lines))
                 .toList();
@@ -120,11 +129,13 @@ class MeasuresTest {
     private JsonNode cells(String out, String... lines) throws IOException {
         Ran ran = run("experiment", study(lines), "--out", out);
         assertThat(ran.exit()).as(ran.both()).isZero();
-        return new ObjectMapper().readTree(folder.resolve(out + "/summary.json").toFile()).at("/experiment/cells");
+        return new ObjectMapper()
+                .readTree(folder.resolve(out + "/summary.json").toFile())
+                .at("/experiment/cells");
     }
 
     private static double figure(JsonNode cell, String measure, String bound) {
-        return cell.get("measures").get("measure:" + measure).get(bound).asDouble();
+        return cell.get("measures").get(measure).get(bound).asDouble();
     }
 
     @Test
@@ -184,7 +195,8 @@ class MeasuresTest {
             7 | its lambda threw
             """)
     void a_measure_that_would_mislead_is_refused(int mistake, String cause) throws IOException {
-        Ran ran = run("experiment", study("protocol: " + BEAT + "(mistake=" + mistake + ")", "instances: 2"), "--out", "out");
+        Ran ran = run(
+                "experiment", study("protocol: " + BEAT + "(mistake=" + mistake + ")", "instances: 2"), "--out", "out");
 
         assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
         assertThat(ran.err()).contains("the measure", cause);
@@ -197,9 +209,11 @@ class MeasuresTest {
                 folder.resolve("c.yaml"),
                 "experiment: c\nprotocol: LastVoting\nn: 4\ndelay: 1ms\ninstances: 40\nrepetitions: 2\n" + policy);
         run("experiment", "c.yaml", "--out", "out");
-        JsonNode summary = new ObjectMapper().readTree(folder.resolve("out/summary.json").toFile());
+        JsonNode summary =
+                new ObjectMapper().readTree(folder.resolve("out/summary.json").toFile());
 
-        assertThat(figure(summary.at("/experiment/cells/0"), "coordinates", "estimate")).isBetween(0.1, 0.5);
+        assertThat(figure(summary.at("/experiment/cells/0"), "coordinates", "estimate"))
+                .isBetween(0.1, 0.5);
         assertThat(run("experiment", study(policy), "--out", "other").err()).contains("CoordinatedProcess");
     }
 

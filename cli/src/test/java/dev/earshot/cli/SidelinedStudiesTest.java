@@ -50,7 +50,8 @@ class SidelinedStudiesTest {
         assertThat(folder.resolve("e/report.html")).content().contains(line);
         assertThat(folder.resolve("e/runs.csv"))
                 .content()
-                .contains(",overridden,sidelined,sidelined_processes,warm_up_instances,longest_gap_ns,length_ns,measures,")
+                .contains(
+                        ",overridden,sidelined,sidelined_processes,warm_up_instances,longest_gap_ns,length_ns,measures,")
                 .containsPattern("," + instances + ",0,[0-9]*,[0-9]+,[0-9]+,m1 ");
     }
 

@@ -187,7 +187,7 @@ class ToldResultsTest {
         assertThat(ran.exit()).isZero();
         assertThat(folder.resolve("e/report.html"))
                 .content()
-                .contains("told: 6 of 16 results", note, "<td>6 of 8</td>", "<td>0 of 8</td>");
+                .contains("told: 6 of 16 results", note, ">6 of 8</td>", ">0 of 8</td>");
         assertThat(ran(folder, STUDY + ",OneThirdRule").out()).isEqualTo(ran.out());
     }
 
@@ -213,7 +213,7 @@ class ToldResultsTest {
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
 
         assertThat(merged.out()).contains("  told: unknown, since ", " uncounted=");
-        assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", "<td>unknown</td>");
+        assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", ">unknown</td>");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */

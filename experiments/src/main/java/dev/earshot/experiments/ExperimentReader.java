@@ -1,16 +1,16 @@
 package dev.earshot.experiments;
 
 import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.specs.lockstep.Protocol;
-import java.util.HashMap;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UnknownFormException;
+import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,7 +146,11 @@ final class ExperimentReader {
     }
 
     private Optional<Statistic> plotAxis(String key) {
-        return single(key, "", text -> text.isEmpty() ? Optional.empty() : Optional.of(Statistic.of(text)), Statistic.ALLOWED);
+        return single(
+                key,
+                "",
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(Statistic.of(text)),
+                Statistic.ALLOWED);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */

@@ -1,12 +1,12 @@
 package dev.earshot.experiments;
 
-import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.UnboundLabelException;

@@ -1,6 +1,5 @@
 package dev.earshot.experiments;
 
-import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
@@ -12,6 +11,7 @@ import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.MessageMeter;
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.QuantityNormaliser;

@@ -77,7 +77,8 @@ public record StallCauses(
                         .mapToDouble(loss -> QuantityNormaliser.parse(loss.group(), StallCauses::burstLength))
                         .max()
                         .orElse(0),
-                values.apply(Key.LOAD).contains("rate") || values.apply(Key.LOAD).contains("every"),
+                values.apply(Key.LOAD).contains("rate")
+                        || values.apply(Key.LOAD).contains("every"),
                 changesAtRandom
                                 && Stream.of(Key.LATER_DELAY, Key.LATER_LOSS)
                                         .anyMatch(key -> !values.apply(key).equals(key.byDefault()))

@@ -1,7 +1,5 @@
 package dev.earshot.specs;
 
-import java.util.function.DoubleSupplier;
-import java.util.function.BooleanSupplier;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import java.lang.annotation.Documented;
@@ -12,6 +10,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 /**
  * One process of an algorithm in the Heard-Of model.

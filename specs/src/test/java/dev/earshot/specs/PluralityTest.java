@@ -65,7 +65,10 @@ class PluralityTest {
             int[] pool = {Integer.MIN_VALUE, -1, 0, 1, 1000, Integer.MAX_VALUE};
             Integer[] slots = new Integer[1 + random.nextInt(60)];
             Arrays.setAll(slots, q -> q > 0 && random.nextInt(5) == 0 ? null : pool[random.nextInt(pool.length)]);
-            List<BigDecimal> values = Arrays.stream(slots).filter(Objects::nonNull).map(BigDecimal::new).toList();
+            List<BigDecimal> values = Arrays.stream(slots)
+                    .filter(Objects::nonNull)
+                    .map(BigDecimal::new)
+                    .toList();
 
             assertThat(Plurality.smallestOf(slots, values.size()))
                     .as("seed %d", seed)

@@ -1,8 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.report.Shortfall;
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Question;
@@ -16,12 +13,15 @@ import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
 import dev.earshot.experiments.report.Criterion;
+import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.runtime.notation.Nearest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,8 +73,9 @@ final class CompareCommand extends Question {
             names = "--goal",
             paramLabel = "STATISTIC",
             defaultValue = "mean",
-            description = "With p50, p90, p99, p99.9, gap or measure:NAME, only that figure is judged, besides decisions and claims;"
-                    + " gap is the longest gap between decisions (default: mean).")
+            description =
+                    "With p50, p90, p99, p99.9, gap or measure:NAME, only that figure is judged, besides decisions and claims;"
+                            + " gap is the longest gap between decisions (default: mean).")
     String goal = "mean";
 
     private Comparison withGoal(Comparison comparison) {
@@ -209,8 +210,12 @@ final class CompareCommand extends Question {
             setting.put("better", words.isBetter(comparison, one, ComparisonText.verdict(one, worse, open)));
             setting.put("ratios", ratios);
             if (comparison.statistic() instanceof Measure measure) {
-                setting.put("first_measure", Summary.data(one.first().estimate(measure).orElseThrow()));
-                setting.put("second_measure", Summary.data(one.second().estimate(measure).orElseThrow()));
+                setting.put(
+                        "first_measure",
+                        Summary.data(one.first().estimate(measure).orElseThrow()));
+                setting.put(
+                        "second_measure",
+                        Summary.data(one.second().estimate(measure).orElseThrow()));
             }
             settings.add(setting);
         }

@@ -1,7 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -19,6 +17,8 @@ import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,8 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                             || criteria.contains(it.getKey())
                             || (it.getValue().equals(open.get(one))
                                     && it.getValue().verdict(threshold) == Verdict.CANNOT_TELL))
-                    .map(it -> name(comparison, it.getKey()) + " " + it.getValue().text())
+                    .map(it ->
+                            name(comparison, it.getKey()) + " " + it.getValue().text())
                     .collect(Collectors.joining(", "));
             boolean byRatio =
                     criteria.isEmpty() ? !one.endsHanging() : criteria.stream().anyMatch(ratios::containsKey);
@@ -201,7 +202,9 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                     .orElse("-"));
             row.add(Double.isNaN(runs.throughput()) ? "-" : NumberText.number(runs.throughput()));
             if (goal instanceof Measure) {
-                row.add(runs.estimate(goal).map(ExperimentAnswer.LATENCY::interval).orElse("-"));
+                row.add(runs.estimate(goal)
+                        .map(ExperimentAnswer.LATENCY::interval)
+                        .orElse("-"));
             }
             rows.add(row);
         }
@@ -262,7 +265,8 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                 LatencyStatistic statistic = criterion.statistic().orElseThrow();
                 yield ExperimentAnswer.LATENCY.estimate(sample.sample(statistic).orElseThrow(), statistic) + " ms";
             }
-            case MEASURE -> ExperimentAnswer.LATENCY.estimate(sample.estimate(goal).orElseThrow());
+            case MEASURE ->
+                ExperimentAnswer.LATENCY.estimate(sample.estimate(goal).orElseThrow());
             case THROUGHPUT -> NumberText.number(sample.throughput()) + "/s";
             case DECIDED -> NumberText.percent(sample.decided());
             case REFUTED -> sample.refuted() + " of " + Words.count(sample.runs(), "run");

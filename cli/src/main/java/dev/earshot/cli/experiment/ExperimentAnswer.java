@@ -1,8 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import java.util.function.Function;
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
@@ -22,6 +19,8 @@ import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.verdict.account.OverallOutcome;
 import java.nio.file.Path;
@@ -30,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -176,7 +176,8 @@ record ExperimentAnswer(
         boolean onlyMedians = summary.lacksHistograms();
         header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
         Statistic goal = summary.experiment().goal();
-        boolean someGaps = summary.settings().stream().anyMatch(SettingSummary::hasGaps) && !goal.equals(LatencyStatistic.GAP);
+        boolean someGaps =
+                summary.settings().stream().anyMatch(SettingSummary::hasGaps) && !goal.equals(LatencyStatistic.GAP);
         if (someGaps) {
             header.add(LatencyStatistic.GAP.words());
         }
@@ -293,7 +294,8 @@ record ExperimentAnswer(
         if (statistic instanceof Measure measure) {
             return measure.label() + " [95 %]";
         }
-        return (statistic.equals(LatencyStatistic.GAP) ? statistic.words() : "latency " + statistic.name()) + " [95 %], ms";
+        return (statistic.equals(LatencyStatistic.GAP) ? statistic.words() : "latency " + statistic.name())
+                + " [95 %], ms";
     }
 
     private String rankings() {

@@ -1,6 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
@@ -20,8 +19,9 @@ import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.tune.Tuner;
 import dev.earshot.experiments.tune.TuningRange;
 import dev.earshot.verifier.verdict.account.OverallOutcome;
@@ -135,7 +135,8 @@ final class TuneAnswer {
                         range.text(point),
                         "" + it.runs().size(),
                         NumberText.percent(it.decided().orElseThrow().estimate()),
-                        it.estimate(goal).map(ExperimentAnswer.LATENCY::interval)
+                        it.estimate(goal)
+                                .map(ExperimentAnswer.LATENCY::interval)
                                 .orElse(""),
                         ratio(result, point).map(CostRatio::text).orElse(""),
                         standing(result, point, it))));
@@ -179,10 +180,9 @@ final class TuneAnswer {
     }
 
     private List<String> verdict(Tuner.Result result) {
-        List<String> lines = new ArrayList<>(LatencyText.legend(
-                result.points().values().stream()
-                        .flatMap(it -> it.estimate(goal).stream())
-                        .toList()));
+        List<String> lines = new ArrayList<>(LatencyText.legend(result.points().values().stream()
+                .flatMap(it -> it.estimate(goal).stream())
+                .toList()));
         if (result.winner().isEmpty()) {
             lines.add("no winner: " + whyNoWinner(result));
             return lines;
@@ -259,7 +259,9 @@ final class TuneAnswer {
 
     /** What the data calls the figure of the goal. */
     private String member() {
-        return goal instanceof LatencyStatistic latency ? (latency.isGap() ? "longest_gap_ns" : "latency_ns") : "measure";
+        return goal instanceof LatencyStatistic latency
+                ? (latency.isGap() ? "longest_gap_ns" : "latency_ns")
+                : "measure";
     }
 
     /** A search in which a claim was false has no winner, but another search of that protocol may have one. */

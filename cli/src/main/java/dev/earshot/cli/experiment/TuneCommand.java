@@ -108,8 +108,7 @@ final class TuneCommand extends Question {
         StudyText text = StudyText.read(console, file, settings);
         Experiment whole = ExperimentLoader.read(console, classPath, text);
         SettingOptions.noteFilesRead(console, whole);
-        Statistic statistic =
-                spec.commandLine().getParseResult().hasMatchedOption("--goal") ? chosen : whole.goal();
+        Statistic statistic = spec.commandLine().getParseResult().hasMatchedOption("--goal") ? chosen : whole.goal();
         Searched searched = over == null ? ofFile(whole) : ofOption(over);
         int budget = budget(whole);
         Map<Key, List<String>> others = new LinkedHashMap<>(whole.axes());

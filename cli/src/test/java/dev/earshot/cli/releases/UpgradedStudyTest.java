@@ -1,8 +1,8 @@
 package dev.earshot.cli.releases;
 
-import dev.earshot.cli.RunRows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.RunRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -52,7 +52,8 @@ final class Legend {
                 .toList();
         List<String> own = arguments(model);
         String differing = IntStream.range(0, own.size())
-                .filter(i -> namesakes.stream().anyMatch(it -> it.size() != own.size() || !it.get(i).equals(own.get(i))))
+                .filter(i -> namesakes.stream()
+                        .anyMatch(it -> it.size() != own.size() || !it.get(i).equals(own.get(i))))
                 .mapToObj(own::get)
                 .collect(Collectors.joining(", "));
         return model.group(1) + (differing.isEmpty() ? "" : "(" + differing + ")");

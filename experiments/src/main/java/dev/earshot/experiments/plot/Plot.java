@@ -1,11 +1,11 @@
 package dev.earshot.experiments.plot;
 
-import java.util.DoubleSummaryStatistics;
 import dev.earshot.experiments.plot.PlotPanel.Series;
 import dev.earshot.runtime.text.CsvCell;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,8 @@ public final class Plot {
 
     /** The title, and then the subtitles. */
     public List<String> titles() {
-        return Stream.concat(Stream.of(title.split(SUBTITLE, -1)), caveatLine().stream()).toList();
+        return Stream.concat(Stream.of(title.split(SUBTITLE, -1)), caveatLine().stream())
+                .toList();
     }
 
     private List<String> caveatLine() {
@@ -295,7 +296,8 @@ public final class Plot {
 
     private Axis yAxis() {
         // a bar that reaches 0 is cut off, and does not make the axis linear; nor does a 0 with a bar above it
-        boolean positive = logY && points().allMatch(p -> p.y > 0 || (p.y == 0 && p.high > 0 && Double.isFinite(p.high)));
+        boolean positive =
+                logY && points().allMatch(p -> p.y > 0 || (p.y == 0 && p.high > 0 && Double.isFinite(p.high)));
         double[] values = points().flatMapToDouble(p -> DoubleStream.of(p.y, p.low, p.high))
                 .filter(Double::isFinite)
                 .filter(value -> value > 0 || !positive)

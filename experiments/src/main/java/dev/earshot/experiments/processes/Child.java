@@ -1,6 +1,5 @@
 package dev.earshot.experiments.processes;
 
-import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.Parameters;
@@ -16,6 +15,7 @@ import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;

@@ -1,18 +1,18 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.run.SettingMeasures;
-import dev.earshot.experiments.statistics.Estimate;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
 import dev.earshot.experiments.statistics.RatioEstimator;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,7 +1,5 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.Estimate;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.StallCauses;
@@ -15,9 +13,11 @@ import dev.earshot.experiments.run.RunCsvHeader;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Difference;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
+import dev.earshot.experiments.statistics.Statistic;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -254,7 +254,10 @@ public record Comparison(
     }
 
     private boolean haveEqualGoals(Compared one) {
-        return one.first().estimate(statistic).map(Estimate::value).equals(one.second().estimate(statistic).map(Estimate::value));
+        return one.first()
+                .estimate(statistic)
+                .map(Estimate::value)
+                .equals(one.second().estimate(statistic).map(Estimate::value));
     }
 
     private Map<Criterion, CostRatio> ofGoal(Compared one, double risk) {

@@ -1,10 +1,10 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,13 +66,15 @@ public final class ComparisonWithBest {
         // one object for each setting, since the leader is found among the rivals
         Map<Setting, Estimate> estimates = new LinkedHashMap<>();
         deciding.forEach(it -> estimates.put(it.setting(), it.estimate(by).orElseThrow()));
-        estimates.values().stream().min(Comparator.comparingDouble(Estimate::value)).ifPresent(leader -> {
-            List<Estimate> rivals = estimates.values().stream()
-                    .filter(it -> over.apply(it, leader).verdict(tolerance) != Verdict.WORSE)
-                    .sorted(Comparator.comparingDouble(Estimate::value))
-                    .toList();
-            estimates.forEach((setting, it) -> ratios.put(setting, ratio(it, leader, rivals, over)));
-        });
+        estimates.values().stream()
+                .min(Comparator.comparingDouble(Estimate::value))
+                .ifPresent(leader -> {
+                    List<Estimate> rivals = estimates.values().stream()
+                            .filter(it -> over.apply(it, leader).verdict(tolerance) != Verdict.WORSE)
+                            .sorted(Comparator.comparingDouble(Estimate::value))
+                            .toList();
+                    estimates.forEach((setting, it) -> ratios.put(setting, ratio(it, leader, rivals, over)));
+                });
         return ratios;
     }
 }

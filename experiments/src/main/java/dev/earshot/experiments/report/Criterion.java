@@ -1,8 +1,8 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,11 +1,11 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Collections;

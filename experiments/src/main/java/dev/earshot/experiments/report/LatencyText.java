@@ -1,8 +1,8 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.Interval;
+import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.PlotAxes;
-import dev.earshot.experiments.statistics.Estimate;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.PlotAxes;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,9 @@ final class MainPlot {
             return switch (this) {
                 case LOWER_BOUND ->
                     setting.finishes()
-                            && axes.stream().flatMap(it -> setting.estimate(it).stream()).anyMatch(Estimate::isLowerBound);
+                            && axes.stream()
+                                    .flatMap(it -> setting.estimate(it).stream())
+                                    .anyMatch(Estimate::isLowerBound);
                 case UNFINISHED -> !setting.finishes() && !axes.stream().allMatch(Statistic::isTime);
                 case VIOLATES -> Ranking.violates(setting);
             };

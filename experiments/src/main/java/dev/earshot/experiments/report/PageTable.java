@@ -40,8 +40,9 @@ final class PageTable {
 
     String html() {
         StringBuilder out = new StringBuilder("<div class=\"table " + widthClass() + "\"><table><thead><tr>");
-        headings.forEach(heading ->
-                out.append("<th scope=\"col\">").append(XmlText.content(heading)).append("</th>"));
+        headings.forEach(heading -> out.append("<th scope=\"col\">")
+                .append(XmlText.content(heading))
+                .append("</th>"));
         out.append("</tr></thead><tbody>\n");
         for (List<String> row : rows) {
             out.append("<tr>");

@@ -1,9 +1,5 @@
 package dev.earshot.experiments.report;
 
-import java.util.stream.Stream;
-import java.util.DoubleSummaryStatistics;
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
 import dev.earshot.experiments.Key;
@@ -14,8 +10,11 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The plots of an experiment by the names of their files: figures along one key, a line for each setting of the others.
@@ -221,7 +221,11 @@ final class Plots {
     }
 
     /** A statistic for these lines in one plot, or the median latency where runs lack histograms. */
-    Plot marked(String title, Statistic statistic, Map<String, List<SettingSummary>> lines, Function<SettingSummary, String> mark) {
+    Plot marked(
+            String title,
+            Statistic statistic,
+            Map<String, List<SettingSummary>> lines,
+            Function<SettingSummary, String> mark) {
         Function<SettingSummary, Optional<Interval>> figure =
                 lacksHistograms ? Plots::medianOfRuns : setting -> pooled(setting, statistic);
         Plot plot = lacksHistograms ? plot(title, Quantity.LATENCY) : plot(title, column(statistic), axis(statistic));
@@ -318,9 +322,8 @@ final class Plots {
 
     private static boolean needsLogarithm(
             Map<String, List<SettingSummary>> lines, Function<SettingSummary, Optional<Interval>> figure) {
-        return needsLogarithm(lines.values().stream()
-                .flatMap(List::stream)
-                .flatMap(setting -> figure.apply(setting).stream()));
+        return needsLogarithm(
+                lines.values().stream().flatMap(List::stream).flatMap(setting -> figure.apply(setting).stream()));
     }
 
     /** Whether these figures differ too much for a linear axis. A 0 can be drawn if it has an upper bound above it. */

@@ -1,8 +1,5 @@
 package dev.earshot.experiments.report;
 
-import java.util.stream.Stream;
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
 import static dev.earshot.experiments.report.NumberText.number;
 
 import dev.earshot.experiments.Experiment;
@@ -14,6 +11,8 @@ import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.engine.plumbing.XmlText;
@@ -30,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The report as one page that needs nothing else: no network, no scripts. It holds aggregates, so its size depends only
@@ -170,7 +170,9 @@ final class ReportPage {
         }
         Statistic goal = experiment.goal();
         String leader = goal.isTime() ? "fastest" : "lowest";
-        out.append(goal.isTime() ? "<h2>Fastest " : "<h2>Best ").append(text(experiment.x().name())).append("</h2>\n");
+        out.append(goal.isTime() ? "<h2>Fastest " : "<h2>Best ")
+                .append(text(experiment.x().name()))
+                .append("</h2>\n");
         if (summary.lacksHistograms()) {
             paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
             return;

@@ -1,9 +1,5 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.run.SettingMeasures;
-import dev.earshot.experiments.statistics.Measure;
-import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.Setting;
@@ -11,12 +7,16 @@ import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.Estimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
 import dev.earshot.experiments.statistics.Quantiles;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,14 @@ public record SettingSummary(
             throughput = throughput.map(latencies.get()::allowingStalls);
         }
         return new SettingSummary(
-                setting, runs, latencies, all.gaps(), all.measures(), throughput, all.lacksHistograms(), all.anyFinishedWithinWarmUp());
+                setting,
+                runs,
+                latencies,
+                all.gaps(),
+                all.measures(),
+                throughput,
+                all.lacksHistograms(),
+                all.anyFinishedWithinWarmUp());
     }
 
     /** The sample that the statistic is taken of. */

@@ -1,14 +1,14 @@
 package dev.earshot.experiments.report;
 
-import java.util.stream.Collectors;
-import java.util.Collection;
-import dev.earshot.experiments.run.SettingMeasures;
-import dev.earshot.experiments.statistics.MeasureEstimate;
-import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
+import dev.earshot.experiments.run.SettingMeasures;
+import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.MeasureEstimate;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -86,8 +86,7 @@ public record Shortfall(String what, String remedy) {
             return new Shortfall(what, "it needs a value after the warm-up, on the engine simulated or akka");
         }
         return new Shortfall(
-                what,
-                "the runs have " + recorded.stream().map(Measure::name).collect(Collectors.joining(", ")));
+                what, "the runs have " + recorded.stream().map(Measure::name).collect(Collectors.joining(", ")));
     }
 
     private static Shortfall unreached(NamedTimes.Event event) {

@@ -49,7 +49,10 @@ final class TradeOffPlot {
                     .computeIfAbsent(line, any -> new ArrayList<>())
                     .add(setting);
         }
-        Plot plot = new Plot(y.words() + " against " + x.words() + MainPlot.BARS, x.name() + x.unit(" in "), y.name() + y.unit(" in "))
+        Plot plot = new Plot(
+                        y.words() + " against " + x.words() + MainPlot.BARS,
+                        x.name() + x.unit(" in "),
+                        y.name() + y.unit(" in "))
                 .namingX(Plots.axis(x))
                 .namingY(Plots.axis(y));
         List<SettingSummary> shown = new ArrayList<>();
@@ -67,14 +70,19 @@ final class TradeOffPlot {
         }
         long missing = shown.stream().filter(it -> point(it).isEmpty()).count();
         return plot.noting(MainPlot.caveats(shown, List.of(x, y), panels.size()))
-                .noting(missing == 0 ? List.of() : List.of(missing + " of " + shown.size() + " settings lack a figure"));
+                .noting(
+                        missing == 0
+                                ? List.of()
+                                : List.of(missing + " of " + shown.size() + " settings lack a figure"));
     }
 
     private record Line(String panel, String name, LineStyle style) {}
 
     private static Line lineOfKeys(SettingSummary setting, PlotLayout layout) {
         return new Line(
-                Plots.place(setting, layout.mainPanelKeys()), Plots.place(setting, layout.lineKeys()), layout.line(setting));
+                Plots.place(setting, layout.mainPanelKeys()),
+                Plots.place(setting, layout.lineKeys()),
+                layout.line(setting));
     }
 
     /** Families for which a panel has no style left go into a further one. */
@@ -114,7 +122,12 @@ final class TradeOffPlot {
     private Optional<Point> point(SettingSummary setting) {
         Optional<Interval> across = Plots.pooled(setting, x).filter(it -> Double.isFinite(it.estimate()));
         return across.flatMap(at -> Plots.pooled(setting, y)
-                .map(up -> new Point(at.estimate(), up.estimate(), up.low(), up.high(), MainPlot.marks(setting, List.of(x, y)))
+                .map(up -> new Point(
+                                at.estimate(),
+                                up.estimate(),
+                                up.low(),
+                                up.high(),
+                                MainPlot.marks(setting, List.of(x, y)))
                         .between(at.low(), at.high())));
     }
 }

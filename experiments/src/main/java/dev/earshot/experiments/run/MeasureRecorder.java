@@ -125,7 +125,9 @@ final class MeasureRecorder implements MeasureRecipient {
         } else if (new Measure(name).isBuiltIn()) {
             return "is one that Earshot records itself; give yours another name";
         }
-        return own.size() < MAX_MEASURES ? null : "is one too many, since a run has at most " + MAX_MEASURES + " measures";
+        return own.size() < MAX_MEASURES
+                ? null
+                : "is one too many, since a run has at most " + MAX_MEASURES + " measures";
     }
 
     @Override
@@ -160,7 +162,8 @@ final class MeasureRecorder implements MeasureRecipient {
         long instances = Math.max(0, proposed - lastOfWarmUp);
         Map<Measure, MeasureSum> sums = new HashMap<>();
         own.forEach((name, sum) -> sums.put(
-                new Measure(name), new MeasureSum(sum.kind, sum.total, sum.kind == Kind.EVENTS ? instances : sum.count)));
+                new Measure(name),
+                new MeasureSum(sum.kind, sum.total, sum.kind == Kind.EVENTS ? instances : sum.count)));
         sums.put(Measure.TIMEOUT, new MeasureSum(Kind.MEAN, untilResult.total / 1e6, untilResult.count));
         long allClosed = 0;
         long allTimedOut = 0;

@@ -1,12 +1,12 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.runtime.monitor.DeferredWatch;
 import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.DeferredWatch;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -124,7 +124,6 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     boolean isOver() {
         return missing <= 0;
     }
-
 
     /** When it had the results that end it. */
     long endedAt() {

@@ -37,7 +37,8 @@ public final class Measurements {
     static final int SIDELINED_AT = SERIES_AT + ResultOriginsColumns.NAMES.size();
 
     /** The names under which they are stored. */
-    public static final List<String> COLUMNS = inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES, MEASURES);
+    public static final List<String> COLUMNS =
+            inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES, MEASURES);
 
     /** The place of the longest gap, with which the columns of 0.9.0 end. */
     static final int GAP_AT = COLUMNS.indexOf(Metric.LONGEST_GAP.column());

@@ -95,7 +95,8 @@ public enum Metric {
     /** What followed results. */
     NOTICES("notices", "the part that says that a process is done, or forwards its result"),
     /** What an expiry costs. */
-    TIMEOUT_MEAN("timeout_mean_ns", "mean timeout that rounds were given after the warm-up; empty on the engine processes"),
+    TIMEOUT_MEAN(
+            "timeout_mean_ns", "mean timeout that rounds were given after the warm-up; empty on the engine processes"),
     /** What the limit of a stored run left no time for. */
     CUT_OFF(
             "cut_off",

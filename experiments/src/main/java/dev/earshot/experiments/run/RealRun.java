@@ -1,6 +1,5 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
@@ -18,6 +17,7 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.monitor.UnfinishedRun;

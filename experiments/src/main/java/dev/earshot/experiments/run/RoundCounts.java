@@ -1,14 +1,14 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.specs.RoundOrder;
-import java.util.Arrays;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +20,7 @@ final class RoundCounts<P extends RoundProcess<?, ?>> implements RunObserver<P> 
     private long heard;
     /** For each round, how many processes closed it by their timeout; it ends after the last such round or later. */
     private int[] timeouts = new int[0];
+
     private final Set<RuntimeRule> help = EnumSet.noneOf(RuntimeRule.class);
     private PidSet sidelined = PidSet.empty();
 

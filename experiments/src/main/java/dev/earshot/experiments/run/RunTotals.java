@@ -1,16 +1,16 @@
 package dev.earshot.experiments.run;
 
-import java.util.function.LongSupplier;
-import java.util.List;
-import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.RunDesign;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.QuantileRecorder;
+import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.specs.RoundOrder;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Sums up the instances of one run. */
 final class RunTotals {

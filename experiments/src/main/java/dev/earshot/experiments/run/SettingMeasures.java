@@ -1,14 +1,13 @@
 package dev.earshot.experiments.run;
 
-import java.util.function.Function;
-import dev.earshot.experiments.statistics.LatencyEstimate;
-import dev.earshot.experiments.statistics.PooledLatencies;
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Estimate;
-import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.LatencyEstimate;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.MeasureEstimate;
 import dev.earshot.experiments.statistics.MeasureSum;
+import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,7 +1,5 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.runtime.progress.RuntimeRule;
-import dev.earshot.runtime.monitor.CutWalker;
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.RunDesign;
@@ -11,6 +9,8 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.CutWalker;
+import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;

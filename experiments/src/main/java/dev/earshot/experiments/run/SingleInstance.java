@@ -1,10 +1,10 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.runtime.core.Counters;
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
@@ -40,7 +40,8 @@ public record SingleInstance<P extends RoundProcess<?, ?>>(Episode<P> episode, l
         // a run is shown only up to its violation
         return quick.episode.broken().isEmpty()
                 ? quick
-                : run(parameters, protocol, seed, inputs, stop, Optional.empty()).ifBrokenElse(quick);
+                : run(parameters, protocol, seed, inputs, stop, Optional.empty())
+                        .ifBrokenElse(quick);
     }
 
     /** Code that is no function of its state may fail once, and not again. */

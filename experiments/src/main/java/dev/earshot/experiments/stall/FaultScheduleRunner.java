@@ -1,6 +1,5 @@
 package dev.earshot.experiments.stall;
 
-import java.util.Optional;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
@@ -12,6 +11,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -78,7 +78,8 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
     private ScheduleOutcome run(FaultSchedule schedule, boolean endsIfBlocked) {
         Parameters parameters = setting(schedule).parameters();
         Simulation<P> simulation = simulation(parameters);
-        Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs(), Optional.of(parameters.checked()));
+        Episode<P> episode =
+                Episode.start(simulation, protocol, 1, schedule.inputs(), Optional.of(parameters.checked()));
         ScheduleOutcome outcome = run(schedule, endsIfBlocked, parameters, simulation, episode);
         episode.finish();
         if (episode.broken().isEmpty()) {

@@ -40,7 +40,8 @@ public record LatencyStatistic(String name, double part) implements Statistic {
         }
         if (!name.matches("p[0-9]{1,2}(\\.[0-9]{1,4})?") || name.matches("p[0.]+")) {
             throw new IllegalArgumentException(
-                    "'" + name + "' is neither mean nor a quantile such as p50 or p99.9, nor gap, nor a measure such as measure:timed-out");
+                    "'" + name
+                            + "' is neither mean nor a quantile such as p50 or p99.9, nor gap, nor a measure such as measure:timed-out");
         }
         BigDecimal percent = new BigDecimal(name.substring(1)).stripTrailingZeros();
         return new LatencyStatistic(

@@ -21,7 +21,8 @@ public record Measure(String label) implements Statistic {
     /** @throws IllegalArgumentException if the label is empty */
     public Measure {
         if (label.isEmpty()) {
-            throw new IllegalArgumentException("'" + PREFIX + "' lacks the name of a measure, as in " + PREFIX + "timed-out");
+            throw new IllegalArgumentException(
+                    "'" + PREFIX + "' lacks the name of a measure, as in " + PREFIX + "timed-out");
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.earshot.experiments.statistics;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.earshot.runtime.policy.Normal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 import org.jspecify.annotations.NullMarked;

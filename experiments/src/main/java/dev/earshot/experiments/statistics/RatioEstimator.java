@@ -69,7 +69,9 @@ public final class RatioEstimator {
         }
         Interval signed = signedInterval(CostRatio.RISK);
         return Optional.of(
-                signed.isBounded() ? new Interval(Math.max(0, signed.low()), signed.estimate(), signed.high()) : signed);
+                signed.isBounded()
+                        ? new Interval(Math.max(0, signed.low()), signed.estimate(), signed.high())
+                        : signed);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.LatencyStatistic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Difference;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -98,7 +98,8 @@ class ExperimentReportTest {
                 loss    | 3 | timeout: [10ms, 20ms]; loss: [0, 0.01, 0.02]; n: [3, 4, 5]
                 n       | 7 | timeout: [10ms, 20ms]; n: [3, 4, 5, 6, 7, 8, 9]
                 """)
-    void a_colour_stands_for_one_value_of_a_key_and_no_two_timeouts_share_one(String key, int colours, String grid) throws Exception {
+    void a_colour_stands_for_one_value_of_a_key_and_no_two_timeouts_share_one(String key, int colours, String grid)
+            throws Exception {
         written(
                 "protocol: ToyOneThirdRule\ndelay: 2ms\nduration: 50ms\nrepetitions: 2\n" + grid.replace("; ", "\n"),
                 folder);
@@ -110,7 +111,8 @@ class ExperimentReportTest {
         Map<String, Set<String>> meanings = new HashMap<>();
         for (String panel : page.split("<svg", -1)) {
             List<MatchResult> legend = legendEntry.matcher(panel).results().toList();
-            if (!key.equals("timeout") && legend.stream().anyMatch(entry -> entry.group(2).contains("timeout="))) {
+            if (!key.equals("timeout")
+                    && legend.stream().anyMatch(entry -> entry.group(2).contains("timeout="))) {
                 assertThat(legend).extracting(entry -> entry.group(1)).doesNotHaveDuplicates();
                 continue;
             }

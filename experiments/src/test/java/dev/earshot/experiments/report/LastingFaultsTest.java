@@ -136,7 +136,8 @@ class LastingFaultsTest {
         Comparison comparison =
                 compare(study("ToyLastVoting", stall, "20ms", 10), study("ToyOneThirdRule", stall, "20ms", 10));
 
-        assertThat(comparison.withGoal(LatencyStatistic.GAP).regressions(TOLERANCE)).hasSize(1);
+        assertThat(comparison.withGoal(LatencyStatistic.GAP).regressions(TOLERANCE))
+                .hasSize(1);
         assertThat(comparison
                         .allSecond()
                         .get(0)

@@ -1,13 +1,13 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.model.ModelContext;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.ElasticTimeout;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.earshot.runtime.identity;
 
-import dev.earshot.specs.engine.loading.RecordingCalls;
-import java.util.BitSet;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.loading.MethodBody;
@@ -9,8 +7,10 @@ import dev.earshot.specs.engine.loading.Operand;
 import dev.earshot.specs.engine.loading.Operand.Access;
 import dev.earshot.specs.engine.loading.Operand.CallSite;
 import dev.earshot.specs.engine.loading.Operation;
+import dev.earshot.specs.engine.loading.RecordingCalls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package dev.earshot.runtime.model;
 
-import java.util.function.LongSupplier;
 import dev.earshot.specs.CoordinatedProcess;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.MeasureSink;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

@@ -153,7 +153,8 @@ public final class CutWalker<P extends RoundProcess<?, ?>> {
         List<HeardOfSets> rounds = IntStream.range(0, path.steps().size())
                 .mapToObj(round -> hearing(logs, round).sets())
                 .toList();
-        Schedule run = new Schedule(protocol.type().getName(), protocol.parameters(), inputs, List.of(), List.of(), rounds);
+        Schedule run =
+                new Schedule(protocol.type().getName(), protocol.parameters(), inputs, List.of(), List.of(), rounds);
         if (ToldRunWatch.refuting(protocol, run, told).isPresent()) {
             return false;
         }
@@ -167,7 +168,9 @@ public final class CutWalker<P extends RoundProcess<?, ?>> {
         for (CutGraph.Step step : path.steps()) {
             SavedCut cut = step.to.cut;
             PidSet after = stoppedWithin(cut.round(), told, logs);
-            if (!after.isEmpty() && IntStream.range(0, logs.length).anyMatch(p -> cut.output(p).isPresent())) {
+            if (!after.isEmpty()
+                    && IntStream.range(0, logs.length)
+                            .anyMatch(p -> cut.output(p).isPresent())) {
                 tellings.add(new CutGraph.Telling(step, stoppedWithin(cut.round() - 1, told, logs), after));
             }
         }

@@ -1,9 +1,5 @@
 package dev.earshot.runtime.monitor;
 
-import dev.earshot.specs.lockstep.ClaimWatch;
-import dev.earshot.specs.Spec.Claim;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
@@ -11,10 +7,14 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,9 @@ public final class DeferredWatch<P extends RoundProcess<?, ?>> implements Instan
 
     @Override
     public void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {
-        if (reference != null || !logs[p.index()].closed(round, heardOf, cause, protocol.fields().values(process))) {
+        if (reference != null
+                || !logs[p.index()].closed(
+                        round, heardOf, cause, protocol.fields().values(process))) {
             reference().closed(p, round, heardOf, cause, process);
         }
     }

@@ -21,7 +21,8 @@ final class ProcessLog {
     /** A longer instance is checked as it runs, so that its states need not be kept. */
     static final int MOST_ROUNDS = 256;
 
-    private record Closed(PidSet heardOf, Cause cause, @Nullable Object[] state) {}
+    private record Closed(
+            PidSet heardOf, Cause cause, @Nullable Object[] state) {}
 
     private @Nullable Object @Nullable [] initial;
     private final List<Closed> rounds = new ArrayList<>();
@@ -45,7 +46,10 @@ final class ProcessLog {
     }
 
     boolean closed(int round, PidSet heardOf, Cause cause, @Nullable Object[] state) {
-        return isRunning() && round == rounds.size() && round < MOST_ROUNDS && rounds.add(new Closed(heardOf, cause, state));
+        return isRunning()
+                && round == rounds.size()
+                && round < MOST_ROUNDS
+                && rounds.add(new Closed(heardOf, cause, state));
     }
 
     boolean output(int round, Object value) {

@@ -30,9 +30,11 @@ public final class RoundTally {
     public RoundTally(RunFacts facts) {
         rounds = facts.rounds().size();
         kernels = facts.rounds().stream().mapToLong(it -> it.kernel().size()).sum();
-        Arrays.setAll(held, i -> facts.predicates()
-                .getOrDefault(PREDICATES.get(i), new RunFacts.Held(0, 0))
-                .rounds());
+        Arrays.setAll(
+                held,
+                i -> facts.predicates()
+                        .getOrDefault(PREDICATES.get(i), new RunFacts.Held(0, 0))
+                        .rounds());
         keptAssumptions = facts.broken().isEmpty();
         untilGood = facts.goodPhases().isEmpty()
                 ? Double.NaN

@@ -1,14 +1,14 @@
 package dev.earshot.runtime.sim;
 
-import dev.earshot.runtime.monitor.CutWalker;
-import dev.earshot.runtime.monitor.CheckedCuts;
-import dev.earshot.runtime.monitor.InstanceWatch;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.monitor.CheckedCuts;
+import dev.earshot.runtime.monitor.CutWalker;
 import dev.earshot.runtime.monitor.CutWatch;
+import dev.earshot.runtime.monitor.InstanceWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -55,7 +55,12 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
     private ProcessFailure failure;
     private int missing;
 
-    private Episode(Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs, Optional<CheckedCuts> checked) {
+    private Episode(
+            Simulation<P> simulation,
+            Protocol<P> protocol,
+            long number,
+            List<?> inputs,
+            Optional<CheckedCuts> checked) {
         this.simulation = simulation;
         this.number = number;
         this.inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
@@ -90,7 +95,11 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
      * @param checked what need not be checked again; with it, a violation may be found only at the {@link #finish}
      */
     public static <P extends RoundProcess<?, ?>> Episode<P> start(
-            Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs, Optional<CheckedCuts> checked) {
+            Simulation<P> simulation,
+            Protocol<P> protocol,
+            long number,
+            List<?> inputs,
+            Optional<CheckedCuts> checked) {
         protocol.requireGiven(inputs);
         Episode<P> episode = new Episode<>(simulation, protocol, number, inputs, checked);
         simulation.start(number, inputs, episode, true);

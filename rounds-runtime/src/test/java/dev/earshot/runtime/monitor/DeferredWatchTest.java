@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.policy.RoundPolicy;
-import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.runtime.monitor.Planted.Fault;
+import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +28,11 @@ class DeferredWatchTest {
     /** The instances before this one fill the graph of checked cuts. */
     private static final int HIDDEN_FROM = 100;
 
-    private static <P extends RoundProcess<?, ?>> Simulation<P> lossy(Protocol<P> protocol, int n, double loss, long seed) {
-        Faults faults = Faults.seeded(seed).delay(Delay.uniform(Duration.ofMillis(1), Duration.ofMillis(9))).loss(loss);
+    private static <P extends RoundProcess<?, ?>> Simulation<P> lossy(
+            Protocol<P> protocol, int n, double loss, long seed) {
+        Faults faults = Faults.seeded(seed)
+                .delay(Delay.uniform(Duration.ofMillis(1), Duration.ofMillis(9)))
+                .loss(loss);
         RoundPolicy policy = RoundPolicy.timeout(Duration.ofMillis(12)).acknowledgingSynchrony();
         return new Simulation<>(protocol, n, policy, faults, seed);
     }
@@ -49,7 +52,9 @@ class DeferredWatchTest {
 
             Optional<String> finding = instance.commonFinding();
             if (finding.isPresent()) {
-                assertThat(passed).as("instances that the walker had passed before").isPositive();
+                assertThat(passed)
+                        .as("instances that the walker had passed before")
+                        .isPositive();
                 return finding;
             }
             passed += instance.neededNoReference() ? 1 : 0;
@@ -79,7 +84,8 @@ class DeferredWatchTest {
 
         int passed = 0;
         for (int number = 1; number <= 200; number++) {
-            List<Object> inputs = random.ints(n, 0, 2).<Object>mapToObj(it -> it).toList();
+            List<Object> inputs =
+                    random.ints(n, 0, 2).<Object>mapToObj(it -> it).toList();
             var instance = new BothWatches<>(simulation, protocol, walker, number, inputs);
 
             assertThat(instance.commonFinding()).isEmpty();

@@ -92,18 +92,23 @@ final class Planted extends DecidingProcess<Integer, Integer> {
             spec.property("agreement", Consensus.agreement());
             switch (fault) {
                 case A_CLAIM_CHANGES_A_FIELD -> spec.invariant("it", g -> g.forAll(p -> !p.odd || p.scratch++ >= 0));
-                case AN_INVARIANT_IS_FALSE, A_COIN_MAKES_AN_INVARIANT_FALSE -> spec.invariant("it", g -> g.none(p -> p.odd));
+                case AN_INVARIANT_IS_FALSE, A_COIN_MAKES_AN_INVARIANT_FALSE ->
+                    spec.invariant("it", g -> g.none(p -> p.odd));
                 case A_CLAIM_ON_WHO_IS_ALIVE_IS_FALSE -> spec.invariant("it", g -> g.none(p -> p.odd && g.alive(p)));
-                case A_STEP_CLAIM_IS_FALSE -> spec.step("it", (before, after) -> after.forAll(p -> p.odd == before.at(p).odd));
+                case A_STEP_CLAIM_IS_FALSE ->
+                    spec.step("it", (before, after) -> after.forAll(p -> p.odd == before.at(p).odd));
                 case A_STEP_CLAIM_ON_HEARD_OF_SETS_IS_FALSE -> spec.step("it", (before, after) -> !isRare(before));
                 case AN_ASSUMPTION_BREAKS -> spec.assume("it", g -> !isRare(g));
-                case A_CONDITION_THROWS -> spec.termination("it")
-                        .when("rare", g -> isRare(g) && g.forAll(p -> 1 / p.scratch > 0))
-                        .then("anything", g -> true);
-                case A_CONDITION_CHANGES_A_FIELD -> spec.termination("it")
-                        .when("rare", g -> isRare(g) && g.forAll(p -> p.scratch++ < 0))
-                        .then("anything", g -> true);
-                case A_GOOD_ROUND_MISSES_ITS_GOAL -> spec.termination("it").when("rare", Planted::isRare).then("never", g -> false);
+                case A_CONDITION_THROWS ->
+                    spec.termination("it")
+                            .when("rare", g -> isRare(g) && g.forAll(p -> 1 / p.scratch > 0))
+                            .then("anything", g -> true);
+                case A_CONDITION_CHANGES_A_FIELD ->
+                    spec.termination("it")
+                            .when("rare", g -> isRare(g) && g.forAll(p -> p.scratch++ < 0))
+                            .then("anything", g -> true);
+                case A_GOOD_ROUND_MISSES_ITS_GOAL ->
+                    spec.termination("it").when("rare", Planted::isRare).then("never", g -> false);
                 default -> spec.termination("it").when("rare", Planted::isRare).then("anything", g -> true);
             }
         });

@@ -1,12 +1,12 @@
 package dev.earshot.protocols.progress;
 
-import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
@@ -29,7 +29,10 @@ final class SickGroup<P extends RoundProcess<?, ?>> {
 
     private SickGroup(Protocol<P> protocol, Parameters parameters, PidSet healthy) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(new MeasureRecipient() {})));
+                protocol,
+                parameters.draw(1),
+                new SplittableRandom(1),
+                Optional.of(new MessageMeter(new MeasureRecipient() {})));
         this.inputs = protocol.someInputs(parameters.n());
         this.healthy = healthy;
     }

@@ -51,7 +51,8 @@ final class LocalState {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || (other instanceof LocalState that && hash == that.hash && Arrays.equals(keys, that.keys));
+        return this == other
+                || (other instanceof LocalState that && hash == that.hash && Arrays.equals(keys, that.keys));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.earshot.specs.lockstep;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox.Incoming;
@@ -17,11 +15,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states and results that occurred in an {@linkplain HeardOfSets#observed observed} run, and what they refute.
@@ -44,7 +44,8 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
     record Refuting<P>(Cut<P> cut, String when) {}
 
     /** @param state null in a run that was restored, which is not judged once an output has changed */
-    private record Result<P extends RoundProcess<?, ?>>(Object value, @Nullable ProcessHost<P> state) {}
+    private record Result<P extends RoundProcess<?, ?>>(
+            Object value, @Nullable ProcessHost<P> state) {}
 
     private enum Value {
         TRUE,
@@ -101,7 +102,8 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
         return new SavedStates.Stopped(
                 LocalState.of(protocol.fields().values(ended.process()), earlier == null ? running : earlier.last()),
                 ended.round(),
-                LocalState.of(protocol.fields().values(unhearing.process()), earlier == null ? running : earlier.deaf()),
+                LocalState.of(
+                        protocol.fields().values(unhearing.process()), earlier == null ? running : earlier.deaf()),
                 unhearing.round());
     }
 

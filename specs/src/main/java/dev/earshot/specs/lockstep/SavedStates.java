@@ -45,7 +45,8 @@ final class SavedStates {
         this.stopped = stopped;
         this.isDeafnessAllowed = isDeafnessAllowed;
         this.outputs = outputs;
-        this.hash = 31 * (31 * (31 * round + LocalState.hash(initial)) + LocalState.hash(now)) + LocalState.hash(stopped);
+        this.hash =
+                31 * (31 * (31 * round + LocalState.hash(initial)) + LocalState.hash(now)) + LocalState.hash(stopped);
     }
 
     @Override

@@ -20,7 +20,9 @@ class SavedCutTest {
     void no_field_was_added_without_a_thought_for_saving_it(String type, String known) throws ClassNotFoundException {
         Field[] fields = Class.forName("dev.earshot.specs.lockstep." + type).getDeclaredFields();
 
-        assertThat(Stream.of(fields).filter(it -> !Modifier.isStatic(it.getModifiers())).map(Field::getName))
+        assertThat(Stream.of(fields)
+                        .filter(it -> !Modifier.isStatic(it.getModifiers()))
+                        .map(Field::getName))
                 .as("if a later check depends on a new field, save and restore it; then list it here")
                 .containsExactlyInAnyOrder(known.split(" "));
     }

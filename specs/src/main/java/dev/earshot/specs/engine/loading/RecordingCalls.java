@@ -50,7 +50,8 @@ public final class RecordingCalls {
         }
         try {
             // the methods are final, so no subclass has others of these names
-            return RoundProcess.class.isAssignableFrom(Class.forName(call.owner().replace('/', '.'), false, loader));
+            return RoundProcess.class.isAssignableFrom(
+                    Class.forName(call.owner().replace('/', '.'), false, loader));
         } catch (ClassNotFoundException | LinkageError e) {
             return false;
         }

@@ -33,7 +33,8 @@ public final class ClassWithoutMeasures {
         new ClassReader(file).accept(node, options | ClassReader.EXPAND_FRAMES);
         for (MethodNode method : node.methods) {
             if (mayRecord(method)) {
-                MethodBody body = Objects.requireNonNull(ClassBody.of(file).methods().get(method.name + method.desc));
+                MethodBody body =
+                        Objects.requireNonNull(ClassBody.of(file).methods().get(method.name + method.desc));
                 // labels, lines and frames are no operations
                 List<AbstractInsnNode> operations = Stream.of(method.instructions.toArray())
                         .filter(it -> it.getOpcode() >= 0)

@@ -45,8 +45,9 @@ final class ProcessMeanings {
 
     /** A call of the usual form is not in the code that is read. */
     private static Val refuseRecording(Call call) {
-        throw call.refusal("this call of " + call.name() + " computes its arguments, which may change the run; call it on"
-                + " the process itself, with a constant name and a lambda");
+        throw call.refusal(
+                "this call of " + call.name() + " computes its arguments, which may change the run; call it on"
+                        + " the process itself, with a constant name and a lambda");
     }
 
     /** One constant for each round. */
