@@ -1,11 +1,21 @@
 package dev.earshot.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
 /** Lines of {@code runs.csv}. */
 public final class RunRows {
     private RunRows() {}
 
-    /** The header or a row up to {@code length_ns}. A row of 0.9.0 or before has nothing in the columns after that. */
-    public static String withoutMeasures(String line) {
-        return line.replaceFirst(",(measures|m1 [0-9]+;).*", "");
+    /** The header and the rows, up to {@code length_ns}. */
+    public static List<String> withoutMeasures(Path runs) throws IOException {
+        List<String> lines = Files.readAllLines(runs);
+        String header = lines.get(0);
+        int columns = header.substring(header.indexOf(",measures") + 1).split(",").length;
+        return lines.stream()
+                .map(line -> line.replaceFirst("(,[^,]*){" + columns + "}$", ""))
+                .toList();
     }
 }

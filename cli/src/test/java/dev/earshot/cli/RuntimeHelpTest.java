@@ -14,7 +14,6 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -106,8 +105,7 @@ class RuntimeHelpTest {
         assertThat(ran.out())
                 .contains("  fell back", "  4 of 4", "  0 of 4", "  fallback: 4 instances fell back to timed rounds\n")
                 .contains(" refuted=0 fell_back=4");
-        assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
-                .map(RunRows::withoutMeasures)
+        assertThat(RunRows.withoutMeasures(folder.resolve("e/runs.csv")))
                 .map(row -> row.replaceFirst(".*,([^,]*,[^,]*)(,[^,]*){5}$", "$1"))
                 .containsExactly("fell_back,overridden", "1,1", "1,1", "1,1", "1,1", "0,0", "0,0", "0,0", "0,0");
         assertThat(folder.resolve("e/report.html"))

@@ -146,9 +146,8 @@ class SidelinedStudiesTest {
         assertThat(merged.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
         assertThat(summary).containsPattern("\"sidelined\"\\s*:\\s*\\{\\s*\"instances\"\\s*:\\s*0,");
         assertThat(resumed.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
-        assertThat(Files.readAllLines(folder.resolve("e/runs.csv")))
+        assertThat(RunRows.withoutMeasures(folder.resolve("e/runs.csv")))
                 .as("without the columns that are newer")
-                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst("(,[^,]*){5}$", ""))
                 .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }

@@ -329,9 +329,8 @@ class StudyFolderTest {
         Ran ran = Ran.in(work, "experiment", "e/repeat/study.yaml", "--set", "n=3,5", "--out", "e");
 
         assertThat(ran.out()).as(ran.err()).contains("RESULT runs=8 ").doesNotContain("0.8.0");
-        assertThat(Files.readAllLines(work.resolve("e/runs.csv")))
+        assertThat(RunRows.withoutMeasures(work.resolve("e/runs.csv")))
                 .as("without the columns that are newer")
-                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
                 .containsAll(Files.readAllLines(frozen.resolve("runs.csv")));
     }

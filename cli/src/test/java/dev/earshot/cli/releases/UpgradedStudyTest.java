@@ -159,9 +159,8 @@ class UpgradedStudyTest {
         CommandResult more = CommandResult.in(study, command("--set=repetitions=4"));
 
         assertThat(more.exit()).as(more.err()).isZero();
-        assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
+        assertThat(RunRows.withoutMeasures(study.resolve("begun/runs.csv")))
                 .as("without the columns that are newer")
-                .map(RunRows::withoutMeasures)
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
                 .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }

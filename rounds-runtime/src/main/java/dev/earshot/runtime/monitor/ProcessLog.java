@@ -21,6 +21,7 @@ final class ProcessLog {
     /** A longer instance is checked as it runs, so that its states need not be kept. */
     static final int MOST_ROUNDS = 256;
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and a list would cost a copy for each round
     private record Closed(
             PidSet heardOf, Cause cause, @Nullable Object[] state) {}
 
