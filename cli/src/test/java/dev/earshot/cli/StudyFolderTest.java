@@ -329,10 +329,10 @@ class StudyFolderTest {
         Ran ran = Ran.in(work, "experiment", "e/repeat/study.yaml", "--set", "n=3,5", "--out", "e");
 
         assertThat(ran.out()).as(ran.err()).contains("RESULT runs=8 ").doesNotContain("0.8.0");
-        assertThat(RunRows.withoutMeasures(work.resolve("e/runs.csv")))
+        assertThat(RunRows.withoutMeanTimeout(RunRows.withoutMeasures(work.resolve("e/runs.csv"))))
                 .as("without the columns that are newer")
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
-                .containsAll(Files.readAllLines(frozen.resolve("runs.csv")));
+                .containsAll(RunRows.withoutMeanTimeout(Files.readAllLines(frozen.resolve("runs.csv"))));
     }
 
     @Test

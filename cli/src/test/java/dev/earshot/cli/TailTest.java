@@ -257,7 +257,9 @@ class TailTest {
                 "--over timeout=1..2s: only one end is a time; give both a unit, as in 10ms..1s");
         refused("--over n=5..3", "--over n=5..3: 5 is not below 3; write the lower end first");
         refused("--over n=3..5 --runs 9", "--runs 9 is too few for a search; give at least 200");
-        refused("--goal p100", "--goal 'p100' is neither mean nor a quantile such as p50 or p99.9, nor gap, nor a measure such as measure:timed-out");
+        refused(
+                "--goal p100",
+                "--goal 'p100' is neither mean nor a quantile such as p50 or p99.9, nor gap, nor a measure such as measure:timed-out");
     }
 
     @Test

@@ -17,7 +17,7 @@ final class Plurality {
     /** So many values are counted one by one, which needs no memory. Then all are sorted. */
     private static final int MOST_SCANS = 16;
 
-    /** Integers sort so quickly that it pays after this many scans. */
+    /** Where there are more, integers sort so quickly that it pays after this many scans. */
     private static final int MOST_SCANS_OF_INTEGERS = 2;
 
     private Plurality() {}
@@ -32,7 +32,7 @@ final class Plurality {
             if (candidate == null || candidate.equals(best)) {
                 continue;
             }
-            if (scans == MOST_SCANS_OF_INTEGERS && areIntegers(values)) {
+            if (scans == MOST_SCANS_OF_INTEGERS && size > MOST_SCANS && areIntegers(values)) {
                 return ofIntegers(values, size);
             }
             if (scans++ == MOST_SCANS && areSortable(values, candidate)) {

@@ -159,10 +159,10 @@ class UpgradedStudyTest {
         CommandResult more = CommandResult.in(study, command("--set=repetitions=4"));
 
         assertThat(more.exit()).as(more.err()).isZero();
-        assertThat(RunRows.withoutMeasures(study.resolve("begun/runs.csv")))
+        assertThat(RunRows.withoutMeanTimeout(RunRows.withoutMeasures(study.resolve("begun/runs.csv"))))
                 .as("without the columns that are newer")
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
-                .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
+                .isEqualTo(RunRows.withoutMeanTimeout(Files.readAllLines(study.resolve("extended.csv"))));
     }
 
     @ParameterizedTest

@@ -139,6 +139,15 @@ public record SettingSummary(
 
     /** The figure of every run that has it. */
     public double[] values(Metric metric) {
+        if (metric == Metric.TIMEOUT_MEAN
+                && runs.stream().anyMatch(run -> run.measured().measures().isPresent())) {
+            // in the stored runs of 0.9.0, that figure includes the warm-up
+            return values(
+                    runs.stream()
+                            .filter(run -> run.measured().measures().isPresent())
+                            .toList(),
+                    metric);
+        }
         return values(runs, metric);
     }
 
