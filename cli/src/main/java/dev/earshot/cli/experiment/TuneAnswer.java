@@ -19,7 +19,7 @@ import dev.earshot.experiments.report.UnsafeProtocols;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.tune.Tuner;
@@ -121,7 +121,7 @@ final class TuneAnswer {
         return words.toString();
     }
 
-    private Estimate ofWinner(Tuner.Result result) {
+    private StatisticEstimate ofWinner(Tuner.Result result) {
         return Objects.requireNonNull(result.points().get(result.winner().orElseThrow()))
                 .estimate(goal)
                 .orElseThrow();

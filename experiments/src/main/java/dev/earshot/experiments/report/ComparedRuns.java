@@ -7,7 +7,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.SettingMeasures;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Quantiles;
@@ -162,7 +162,7 @@ public final class ComparedRuns {
     }
 
     /** What they say of the statistic; empty if they lack it. */
-    public Optional<Estimate> estimate(Statistic statistic) {
+    public Optional<StatisticEstimate> estimate(Statistic statistic) {
         return measures.estimate(statistic, this::sample);
     }
 

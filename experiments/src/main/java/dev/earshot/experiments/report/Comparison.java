@@ -13,7 +13,7 @@ import dev.earshot.experiments.run.RunCsvHeader;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.Difference;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Proportion;
@@ -256,13 +256,13 @@ public record Comparison(
     private boolean haveEqualGoals(Compared one) {
         return one.first()
                 .estimate(statistic)
-                .map(Estimate::value)
-                .equals(one.second().estimate(statistic).map(Estimate::value));
+                .map(StatisticEstimate::value)
+                .equals(one.second().estimate(statistic).map(StatisticEstimate::value));
     }
 
     private Map<Criterion, CostRatio> ofGoal(Compared one, double risk) {
-        Estimate first = one.first().estimate(statistic).orElseThrow();
-        Estimate second = one.second().estimate(statistic).orElseThrow();
+        StatisticEstimate first = one.first().estimate(statistic).orElseThrow();
+        StatisticEstimate second = one.second().estimate(statistic).orElseThrow();
         return new EnumMap<>(Map.of(goal(), second.over(first, risk)));
     }
 

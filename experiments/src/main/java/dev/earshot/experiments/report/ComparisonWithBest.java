@@ -3,7 +3,7 @@ package dev.earshot.experiments.report;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Statistic;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ public final class ComparisonWithBest {
     public static double score(SettingSummary setting, Statistic by) {
         return setting.estimate(by)
                 .filter(any -> setting.finishes())
-                .map(Estimate::value)
+                .map(StatisticEstimate::value)
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
@@ -61,17 +61,17 @@ public final class ComparisonWithBest {
         List<SettingSummary> deciding =
                 settings.stream().filter(it -> Double.isFinite(score(it, by))).toList();
         Map<Setting, CostRatio> ratios = new LinkedHashMap<>();
-        BiFunction<Estimate, Estimate, CostRatio> over =
+        BiFunction<StatisticEstimate, StatisticEstimate, CostRatio> over =
                 (a, b) -> a.over(b, CostRatio.RISK / Math.max(1, deciding.size() - 1));
         // one object for each setting, since the leader is found among the rivals
-        Map<Setting, Estimate> estimates = new LinkedHashMap<>();
+        Map<Setting, StatisticEstimate> estimates = new LinkedHashMap<>();
         deciding.forEach(it -> estimates.put(it.setting(), it.estimate(by).orElseThrow()));
         estimates.values().stream()
-                .min(Comparator.comparingDouble(Estimate::value))
+                .min(Comparator.comparingDouble(StatisticEstimate::value))
                 .ifPresent(leader -> {
-                    List<Estimate> rivals = estimates.values().stream()
+                    List<StatisticEstimate> rivals = estimates.values().stream()
                             .filter(it -> over.apply(it, leader).verdict(tolerance) != Verdict.WORSE)
-                            .sorted(Comparator.comparingDouble(Estimate::value))
+                            .sorted(Comparator.comparingDouble(StatisticEstimate::value))
                             .toList();
                     estimates.forEach((setting, it) -> ratios.put(setting, ratio(it, leader, rivals, over)));
                 });

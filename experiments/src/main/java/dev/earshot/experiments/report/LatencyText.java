@@ -1,6 +1,6 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
@@ -27,7 +27,7 @@ public record LatencyText(DoubleFunction<String> number) {
     }
 
     /** The same for any statistic. */
-    public String estimate(Estimate it) {
+    public String estimate(StatisticEstimate it) {
         return (it.isLowerBound() ? ">" : "") + shown(it, it.value()) + (it.hasTooFew() ? "*" : "");
     }
 
@@ -37,7 +37,7 @@ public record LatencyText(DoubleFunction<String> number) {
     }
 
     /** The same for any statistic. */
-    public String interval(Estimate it) {
+    public String interval(StatisticEstimate it) {
         Interval bounds = it.interval();
         boolean isShown = bounds.isBounded()
                 && !it.isLowerBound()
@@ -46,7 +46,7 @@ public record LatencyText(DoubleFunction<String> number) {
         return estimate(it) + (isShown ? " [" + shown(it, low) + ", " + shown(it, bounds.high()) + "]" : "");
     }
 
-    private String shown(Estimate it, double value) {
+    private String shown(StatisticEstimate it, double value) {
         return number.apply(it.statistic().shown(value));
     }
 
@@ -58,17 +58,17 @@ public record LatencyText(DoubleFunction<String> number) {
     /** A line for each mark that occurs. */
     public static List<String> legend(List<PooledLatencies> pools, List<LatencyStatistic> shown) {
         return legend(pools.stream()
-                .<Estimate>flatMap(pool -> shown.stream().map(statistic -> new LatencyEstimate(pool, statistic)))
+                .<StatisticEstimate>flatMap(pool -> shown.stream().map(statistic -> new LatencyEstimate(pool, statistic)))
                 .toList());
     }
 
     /** The same for any statistics. */
-    public static List<String> legend(List<Estimate> shown) {
+    public static List<String> legend(List<StatisticEstimate> shown) {
         List<String> lines = new ArrayList<>();
-        if (shown.stream().anyMatch(Estimate::hasTooFew)) {
+        if (shown.stream().anyMatch(StatisticEstimate::hasTooFew)) {
             lines.add("* too few samples: fewer than " + PooledLatencies.FEW + " lie beyond this quantile");
         }
-        if (shown.stream().anyMatch(Estimate::isLowerBound)) {
+        if (shown.stream().anyMatch(StatisticEstimate::isLowerBound)) {
             lines.add("> a lower bound: what never finished counts only until its run ended");
         }
         return lines;

@@ -6,7 +6,7 @@ import dev.earshot.experiments.Key;
 import dev.earshot.experiments.PlotAxes;
 import dev.earshot.experiments.plot.LineStyle;
 import dev.earshot.experiments.plot.Plot;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Statistic;
 import java.util.LinkedHashMap;
@@ -42,7 +42,7 @@ final class MainPlot {
                     setting.finishes()
                             && axes.stream()
                                     .flatMap(it -> setting.estimate(it).stream())
-                                    .anyMatch(Estimate::isLowerBound);
+                                    .anyMatch(StatisticEstimate::isLowerBound);
                 case UNFINISHED -> !setting.finishes() && !axes.stream().allMatch(Statistic::isTime);
                 case VIOLATES -> Ranking.violates(setting);
             };

@@ -8,7 +8,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.SettingMeasures;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
@@ -76,7 +76,7 @@ public record SettingSummary(
     }
 
     /** What its runs say of the statistic; empty if they lack it. */
-    public Optional<Estimate> estimate(Statistic statistic) {
+    public Optional<StatisticEstimate> estimate(Statistic statistic) {
         return measures.estimate(statistic, this::sample);
     }
 

@@ -8,7 +8,7 @@ import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Rows;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.RunMeasures;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
@@ -323,7 +323,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     }
 
     /** An estimate as data. */
-    public static Map<String, Object> data(Estimate estimate) {
+    public static Map<String, Object> data(StatisticEstimate estimate) {
         Map<String, Object> data = interval(Optional.of(estimate.interval()));
         if (estimate.isLowerBound()) {
             data.put("estimate", null);

@@ -2,7 +2,7 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StallCauses;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
@@ -170,7 +170,7 @@ public final class PooledRuns {
     }
 
     /** What the runs say of the statistic; empty if they lack it. */
-    public Optional<Estimate> estimate(Statistic statistic) {
+    public Optional<StatisticEstimate> estimate(Statistic statistic) {
         return measures.estimate(statistic, this::sample);
     }
 

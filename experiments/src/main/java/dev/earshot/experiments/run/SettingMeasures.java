@@ -1,6 +1,6 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Measure;
@@ -63,11 +63,11 @@ public final class SettingMeasures {
     }
 
     /** The same for any statistic, given the samples of the latencies of these runs. */
-    public Optional<Estimate> estimate(
+    public Optional<StatisticEstimate> estimate(
             Statistic statistic, Function<LatencyStatistic, Optional<PooledLatencies>> samples) {
         return statistic instanceof LatencyStatistic latency
                 ? samples.apply(latency).map(pool -> new LatencyEstimate(pool, latency))
-                : estimate((Measure) statistic).map(Estimate.class::cast);
+                : estimate((Measure) statistic).map(StatisticEstimate.class::cast);
     }
 
     /** What a run of this setting has of the measure. */

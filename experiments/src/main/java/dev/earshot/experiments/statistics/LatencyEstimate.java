@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** One statistic of some latencies, in nanoseconds. */
 @NullMarked
-public record LatencyEstimate(PooledLatencies pool, LatencyStatistic statistic) implements Estimate {
+public record LatencyEstimate(PooledLatencies pool, LatencyStatistic statistic) implements StatisticEstimate {
     @Override
     public double value() {
         return pool.estimate(statistic);
@@ -31,7 +31,7 @@ public record LatencyEstimate(PooledLatencies pool, LatencyStatistic statistic) 
     }
 
     @Override
-    public CostRatio over(Estimate baseline, double risk) {
+    public CostRatio over(StatisticEstimate baseline, double risk) {
         return pool.over(((LatencyEstimate) baseline).pool, statistic, risk);
     }
 }

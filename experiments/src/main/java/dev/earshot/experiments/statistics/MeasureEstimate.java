@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * runs without an event in 10,000 instances, for example, give 0 [0, 0.00037].
  */
 @NullMarked
-public final class MeasureEstimate implements Estimate {
+public final class MeasureEstimate implements StatisticEstimate {
     /** In a ratio, a sample without events counts as having this many (J. B. S. Haldane, 1956). */
     private static final double EVENTS_FOR_NONE = 0.5;
 
@@ -100,7 +100,7 @@ public final class MeasureEstimate implements Estimate {
     }
 
     @Override
-    public CostRatio over(Estimate baseline, double risk) {
+    public CostRatio over(StatisticEstimate baseline, double risk) {
         MeasureEstimate other = (MeasureEstimate) baseline;
         int runs = Math.min(ratio.units(), other.ratio.units());
         if (isSigned || other.isSigned || runs < 2) {

@@ -6,7 +6,7 @@ import dev.earshot.experiments.report.Shortfall;
 import dev.earshot.experiments.run.PooledRuns;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
-import dev.earshot.experiments.statistics.Estimate;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Statistic;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class TuningRace {
     private record Pair(Prefix candidate, Prefix baseline) {}
 
     final NavigableMap<Double, SettingSummary> points = new TreeMap<>();
-    private final Map<Prefix, Optional<Estimate>> pools = new HashMap<>();
+    private final Map<Prefix, Optional<StatisticEstimate>> pools = new HashMap<>();
     private final Map<Pair, CostRatio> ratios = new HashMap<>();
     private final Map<Prefix, Double> scores = new HashMap<>();
     private final Statistic goal;
@@ -80,7 +80,7 @@ final class TuningRace {
                 pair -> pool(pair.candidate).over(pool(pair.baseline), risk));
     }
 
-    private Estimate pool(Prefix prefix) {
+    private StatisticEstimate pool(Prefix prefix) {
         SettingSummary all = at(prefix.point);
         return pools.computeIfAbsent(
                         prefix,

@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What some runs say of one {@link Statistic}. */
 @NullMarked
-public sealed interface Estimate permits LatencyEstimate, MeasureEstimate {
+public sealed interface StatisticEstimate permits LatencyEstimate, MeasureEstimate {
     /** What it estimates. */
     Statistic statistic();
 
@@ -28,5 +28,5 @@ public sealed interface Estimate permits LatencyEstimate, MeasureEstimate {
      *
      * @param risk that a bound is wrong
      */
-    CostRatio over(Estimate baseline, double risk);
+    CostRatio over(StatisticEstimate baseline, double risk);
 }
