@@ -1,10 +1,10 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -58,7 +58,8 @@ public record LatencyText(DoubleFunction<String> number) {
     /** A line for each mark that occurs. */
     public static List<String> legend(List<PooledLatencies> pools, List<LatencyStatistic> shown) {
         return legend(pools.stream()
-                .<StatisticEstimate>flatMap(pool -> shown.stream().map(statistic -> new LatencyEstimate(pool, statistic)))
+                .<StatisticEstimate>flatMap(
+                        pool -> shown.stream().map(statistic -> new LatencyEstimate(pool, statistic)))
                 .toList());
     }
 

@@ -2,13 +2,13 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StallCauses;
-import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.QuantileRecorder;
 import dev.earshot.experiments.statistics.RatioEstimator;
 import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

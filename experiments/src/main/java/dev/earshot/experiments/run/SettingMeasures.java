@@ -1,6 +1,5 @@
 package dev.earshot.experiments.run;
 
-import dev.earshot.experiments.statistics.StatisticEstimate;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Measure;
@@ -8,6 +7,7 @@ import dev.earshot.experiments.statistics.MeasureEstimate;
 import dev.earshot.experiments.statistics.MeasureSum;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
