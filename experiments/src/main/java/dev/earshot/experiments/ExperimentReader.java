@@ -1,14 +1,16 @@
 package dev.earshot.experiments;
 
-import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.QuantityNormaliser;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.text.UnknownFormException;
+import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +33,8 @@ final class ExperimentReader {
             "until",
             "x",
             "goal",
+            "plot-x",
+            "plot-y",
             "rows",
             Experiment.SOURCES,
             WarmUpRule.KEY);
@@ -59,7 +63,9 @@ final class ExperimentReader {
     private boolean warmsUpWithin;
 
     ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models, boolean isStored) {
-        this.protocols = protocols;
+        // settings share the object of their algorithm, and with it what the monitor has checked
+        Map<List<Object>, Protocol<?>> found = new HashMap<>();
+        this.protocols = (text, n) -> found.computeIfAbsent(List.of(text, n), any -> protocols.find(text, n));
         this.isStored = isStored;
         this.models = isStored ? models.unparsed() : models.afresh();
         for (SettingLine entry : given) {
@@ -106,7 +112,9 @@ final class ExperimentReader {
                 "",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
                 StoppingRule.ALLOWED);
-        LatencyStatistic goal = single("goal", "mean", LatencyStatistic::of, "mean, a quantile such as p99, or gap");
+        Statistic goal = single("goal", "mean", Statistic::of, Statistic.ALLOWED);
+        Optional<Statistic> plotX = plotAxis("plot-x");
+        Optional<Statistic> plotY = plotAxis("plot-y");
         Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
         warmsUpWithin =
                 WarmUpRule.WITHIN == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), this::warmUpRule, "before");
@@ -131,9 +139,18 @@ final class ExperimentReader {
                 until,
                 x,
                 goal,
+                new PlotAxes(plotX, plotY),
                 settings,
                 origins(settings),
                 rows);
+    }
+
+    private Optional<Statistic> plotAxis(String key) {
+        return single(
+                key,
+                "",
+                text -> text.isEmpty() ? Optional.empty() : Optional.of(Statistic.of(text)),
+                Statistic.ALLOWED);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */

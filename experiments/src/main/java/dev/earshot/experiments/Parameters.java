@@ -11,6 +11,7 @@ import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.MessageMeter;
+import dev.earshot.runtime.monitor.CheckedCuts;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.QuantityNormaliser;
@@ -40,7 +41,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** A setting with its values read from their texts: what all its runs have in common. */
+/**
+ * A setting with its values read from their texts: what all its runs have in common.
+ *
+ * @param checked what the monitor has checked so far, in all settings of the study
+ */
 public record Parameters(
         Protocol<?> protocol,
         int n,
@@ -55,7 +60,8 @@ public record Parameters(
         boolean real,
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
-        RunDesign design) {
+        RunDesign design,
+        CheckedCuts checked) {
     private static final int FEW = 50;
 
     /**
@@ -63,12 +69,23 @@ public record Parameters(
      *
      * @param window how many are under way at most; unlimited with a rate
      * @param rate how many arrive in a second; 0 if the next one comes when there is room
+     * @param period the nanoseconds from one arrival to the next; 0 unless they are all the same
      * @param steps the loads that take over, by their times in nanoseconds
      */
-    public record Load(int window, double rate, NavigableMap<Long, Load> steps) {
+    public record Load(int window, double rate, long period, NavigableMap<Long, Load> steps) {
         /** A load without steps. */
         public Load(int window, double rate) {
-            this(window, rate, Collections.emptyNavigableMap());
+            this(window, rate, 0, Collections.emptyNavigableMap());
+        }
+
+        /** A load that starts an instance every so many nanoseconds. */
+        static Load periodic(long period) {
+            return new Load(Integer.MAX_VALUE, 1e9 / (double) period, period, Collections.emptyNavigableMap());
+        }
+
+        /** Whether instances arrive at random, until its first step. */
+        public boolean isRandom() {
+            return rate > 0 && period == 0;
         }
 
         /** The step that holds at this time. */
@@ -82,16 +99,19 @@ public record Parameters(
             return Objects.requireNonNullElse(steps.higherKey(now), Long.MAX_VALUE);
         }
 
-        /** The time of the next arrival. Arrivals have no memory, so a wait that crosses a step is drawn again. */
+        /** The time of the next arrival. A periodic step begins with one. Random arrivals have no memory, so a wait that crosses a step is drawn again. */
         public long nextArrival(long now, RandomGenerator random) {
             long wait = at(now).rate() == 0 ? Long.MAX_VALUE : at(now).untilNext(random);
             long step = nextStep(now);
-            return wait < step - now ? now + wait : step == Long.MAX_VALUE ? step : nextArrival(step, random);
+            if (wait < step - now) {
+                return now + wait;
+            }
+            return step == Long.MAX_VALUE || at(step).period() > 0 ? step : nextArrival(step, random);
         }
 
         /** The time until the next arrival in nanoseconds, if instances arrive at a rate. */
         public long untilNext(RandomGenerator random) {
-            return Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
+            return period > 0 ? period : Math.max(1, (long) (1e9 * (-StrictMath.log(1 - random.nextDouble()) / rate)));
         }
     }
 
@@ -111,7 +131,8 @@ public record Parameters(
                 real,
                 sync,
                 suspectAfter,
-                design.withoutWarmUp());
+                design.withoutWarmUp(),
+                checked);
     }
 
     /** The faults of the run with this seed. */
@@ -276,7 +297,8 @@ public record Parameters(
                     !engine.equals("simulated"),
                     sync,
                     suspectAfter,
-                    design);
+                    design,
+                    models.checked());
         }
 
         private void requireUnused(String engine) {

@@ -2,6 +2,7 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.RunRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,10 +159,10 @@ class UpgradedStudyTest {
         CommandResult more = CommandResult.in(study, command("--set=repetitions=4"));
 
         assertThat(more.exit()).as(more.err()).isZero();
-        assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
-                .as("without the column that is newer")
+        assertThat(RunRows.withoutMeanTimeout(RunRows.withoutMeasures(study.resolve("begun/runs.csv"))))
+                .as("without the columns that are newer")
                 .map(row -> row.replaceFirst(",[^,]*$", ""))
-                .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
+                .isEqualTo(RunRows.withoutMeanTimeout(Files.readAllLines(study.resolve("extended.csv"))));
     }
 
     @ParameterizedTest

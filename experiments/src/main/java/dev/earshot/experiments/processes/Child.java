@@ -15,6 +15,7 @@ import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;
@@ -55,7 +56,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     /** Those drawn so far; the parent names them by their indices. */
     private final List<Incident> incidents = new ArrayList<>();
 
-    private final MessageMeter meter = new MessageMeter(timeout -> {});
+    private final MessageMeter meter = new MessageMeter(new MeasureRecipient() {});
     private final History<P> history;
     private final OutputStream file;
     private Member<?, ?> member;

@@ -7,6 +7,8 @@ import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.QuantileRecorder;
 import dev.earshot.experiments.statistics.RatioEstimator;
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.StatisticEstimate;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PooledRuns {
     private final List<PooledLatencies.RunLatencies> parts = new ArrayList<>();
     private final List<PooledLatencies.RunLatencies> gaps = new ArrayList<>();
+    private final SettingMeasures measures = new SettingMeasures();
     private final RatioEstimator throughput = new RatioEstimator();
     private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
@@ -79,6 +82,7 @@ public final class PooledRuns {
         medians.accept(measured.get(Metric.LATENCY));
         mayStall |= !stalls.causes().isEmpty() || (stalls.byJitter() && medians.getMin() < medians.getMax());
         addGap(run);
+        measures.add(run);
         if (measured.histogram().isPresent()) {
             LatencyHistogram latencies = measured.histogram().get();
             parts.add(new PooledLatencies.RunLatencies(run.seed(), latencies));
@@ -158,6 +162,16 @@ public final class PooledRuns {
     /** The sample that the statistic is taken of. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps() : pool();
+    }
+
+    /** Their measures. */
+    public SettingMeasures measures() {
+        return measures;
+    }
+
+    /** What the runs say of the statistic; empty if they lack it. */
+    public Optional<StatisticEstimate> estimate(Statistic statistic) {
+        return measures.estimate(statistic, this::sample);
     }
 
     /** The share of the runs that is expected to meet a {@linkplain #ofRareFault rare fault}. */

@@ -6,17 +6,22 @@ import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.Traffic;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.experiments.statistics.QuantileRecorder;
-import dev.earshot.runtime.monitor.RoundFacts;
-import dev.earshot.runtime.monitor.RunFacts;
+import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.lockstep.GoodPhaseWatch;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Sums up the instances of one run. */
 final class RunTotals {
     /** With fewer values the quantile 0.99 would be the largest. */
     static final int TAILED = 100;
+
+    private record CountedPredicate(Metric metric, int predicate) {}
+
+    private static final List<CountedPredicate> PREDICATES = Metric.PREDICATES.entrySet().stream()
+            .map(it -> new CountedPredicate(it.getKey(), RoundTally.predicate(it.getValue())))
+            .toList();
 
     private final double[] sums = new double[Metric.values().length];
     private final QuantileRecorder latencies = new QuantileRecorder();
@@ -49,13 +54,16 @@ final class RunTotals {
     /** Null without a duration. */
     private final TimeSeries series;
 
-    private long armed;
-    private double timeouts;
+    final MeasureRecorder measures;
     /** When the run was given up, if it has not decided all its instances. */
     private long givenUpAt = Long.MAX_VALUE;
 
-    RunTotals(Parameters parameters) {
+    /** @param clock the time since the start of the run; any thread may read it */
+    RunTotals(Parameters parameters, LongSupplier clock) {
         this.parameters = parameters;
+        this.measures = new MeasureRecorder(parameters.protocol(), nanos -> plotTimeout(clock, nanos));
+        // a policy may record before the first instance is proposed
+        measures.warmsUpWith(parameters.design().hasWarmUp() ? 1 : 0);
         this.series = parameters.design().duration() > 0 ? new TimeSeries() : null;
         if (parameters.design().warmInstances() == 0) {
             gap.startAt(parameters.design().warmNanos());
@@ -68,12 +76,13 @@ final class RunTotals {
         }
     }
 
-    /** A round has got a timeout. Any thread may call this, and no other method. */
-    synchronized void armed(long at, long nanos) {
-        armed++;
-        timeouts += nanos;
-        plot(at, TimeSeries.Sum.ARMED, 1);
-        plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+    /** A round has got a timeout. Any thread may call this, under the lock of the {@link #measures}. */
+    private void plotTimeout(LongSupplier clock, long nanos) {
+        if (series != null) {
+            long at = clock.getAsLong();
+            plot(at, TimeSeries.Sum.ARMED, 1);
+            plot(at, TimeSeries.Sum.TIMEOUT, nanos);
+        }
     }
 
     /** The run ends by this time, and its open instances are reported next. */
@@ -92,6 +101,7 @@ final class RunTotals {
         RunDesign design = parameters.design();
         if (design.isWarmUp(++proposals, at)) {
             warmUpProposals++;
+            measures.warmsUpWith(proposals);
         } else if (design.warmInstances() > 0 && proposals == warmUpProposals + 1) {
             gap.startAt(at);
         }
@@ -142,8 +152,8 @@ final class RunTotals {
     /** An instance has ended with results; times from the start of the run. Unknown rounds are not a number. */
     void decided(long number, long proposed, double first, long last, double executedRounds, long change) {
         decided++;
-        // an open loop proposes its first instance at once, on top of its rate
-        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().rate() > 0 ? 0 : 1);
+        // random arrivals begin with an instance at once, on top of their rate
+        plot(last, TimeSeries.Sum.DECIDED, number == 1 && parameters.load().isRandom() ? 0 : 1);
         ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
         if (!Double.isNaN(executedRounds)) {
@@ -178,29 +188,28 @@ final class RunTotals {
     }
 
     /** What an instance did. */
-    void counted(RoundCounts<?> counts) {
+    void counted(long number, RoundCounts<?> counts) {
+        measures.closed(number, counts);
         counts.addTo(sums);
     }
 
     /** What a monitored instance did, and what its rounds were like. */
-    void looked(RoundCounts<?> counts, RunFacts facts) {
-        counted(counts);
-        for (RoundFacts round : facts.rounds()) {
-            sums[Metric.ROUNDS_SEEN.ordinal()]++;
-            sums[Metric.KERNEL.ordinal()] += round.kernel().size();
-        }
-        if (facts.rounds().isEmpty()) {
+    void looked(long number, RoundCounts<?> counts, RoundTally tally) {
+        counted(number, counts);
+        if (tally.rounds() == 0) {
             // nobody knows what it kept
             return;
         }
         watched++;
-        Metric.PREDICATES.forEach((metric, name) ->
-                sums[metric.ordinal()] += facts.predicates().get(name).rounds());
-        kept += facts.broken().isEmpty() ? 1 : 0;
-        if (!facts.goodPhases().isEmpty()) {
-            Optional<GoodPhaseWatch.Span> span = facts.goodPhases().get(0).good();
-            good += span.isPresent() ? 1 : 0;
-            untilGood.add(span.map(it -> (double) it.began()).orElse(Double.POSITIVE_INFINITY));
+        sums[Metric.ROUNDS_SEEN.ordinal()] += tally.rounds();
+        sums[Metric.KERNEL.ordinal()] += tally.kernels();
+        for (CountedPredicate it : PREDICATES) {
+            sums[it.metric().ordinal()] += tally.held(it.predicate());
+        }
+        kept += tally.keptAssumptions() ? 1 : 0;
+        if (!Double.isNaN(tally.untilGood())) {
+            good += Double.isFinite(tally.untilGood()) ? 1 : 0;
+            untilGood.add(tally.untilGood());
         }
     }
 
@@ -209,7 +218,9 @@ final class RunTotals {
     }
 
     /** The run of this many instances in figures. */
-    synchronized Measurements measured(Traffic traffic) {
+    Measurements measured(Traffic traffic) {
+        // its lock also shows this thread what other threads have plotted
+        RunMeasures recorded = measures.measures(proposals);
         double decisions = decided == 0 ? Double.NaN : decided;
         Measurements measured = new Measurements();
         for (Metric counted : Metric.values()) {
@@ -238,12 +249,13 @@ final class RunTotals {
                 .set(Metric.ALGORITHM_MESSAGES, (traffic.posted() - traffic.signals() - traffic.notices()) / decisions)
                 .set(Metric.SIGNALS, traffic.signals() / decisions)
                 .set(Metric.NOTICES, traffic.notices() / decisions)
-                .set(Metric.TIMEOUT_MEAN, Math.rint(timeouts / armed))
+                .set(Metric.TIMEOUT_MEAN, Math.rint(measures.meanTimeout()))
                 .set(Metric.CUT_OFF, 0)
                 .set(Metric.LENGTH, length)
                 .set(Metric.WARM_UP, parameters.design().addsWarmUp() ? addedWarmUp() : Double.NaN)
                 .set(Metric.LONGEST_GAP, gap.until(decided == count ? 0 : givenUpAt))
                 .series(series)
+                .measures(recorded)
                 .origins(origins)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
                 .set(Metric.LATE, traffic.late())

@@ -11,6 +11,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -76,8 +77,29 @@ public final class FaultScheduleRunner<P extends RoundProcess<?, ?>>
 
     private ScheduleOutcome run(FaultSchedule schedule, boolean endsIfBlocked) {
         Parameters parameters = setting(schedule).parameters();
-        Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
-        Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs());
+        Simulation<P> simulation = simulation(parameters);
+        Episode<P> episode =
+                Episode.start(simulation, protocol, 1, schedule.inputs(), Optional.of(parameters.checked()));
+        ScheduleOutcome outcome = run(schedule, endsIfBlocked, parameters, simulation, episode);
+        episode.finish();
+        if (episode.broken().isEmpty()) {
+            return outcome;
+        }
+        // the run may have gone on after its violation, and broken an assumption only then
+        Simulation<P> again = simulation(parameters);
+        return run(schedule, endsIfBlocked, parameters, again, Episode.start(again, protocol, 1, schedule.inputs()));
+    }
+
+    private Simulation<P> simulation(Parameters parameters) {
+        return parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
+    }
+
+    private ScheduleOutcome run(
+            FaultSchedule schedule,
+            boolean endsIfBlocked,
+            Parameters parameters,
+            Simulation<P> simulation,
+            Episode<P> episode) {
         PidSet live = schedule.steady();
         long links = (long) schedule.n() * schedule.n();
         long stableAt = schedule.stableAt();

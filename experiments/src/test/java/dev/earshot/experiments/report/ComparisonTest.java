@@ -12,6 +12,7 @@ import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.statistics.Difference;
+import dev.earshot.experiments.statistics.LatencyStatistic;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ class ComparisonTest {
                         Map.of(), first, second, Difference.between(first.latencies, second.latencies))),
                 List.of(first),
                 List.of(second),
-                Criterion.MEAN);
+                LatencyStatistic.MEAN);
     }
 
     private static Set<Criterion> worse(ComparedRuns first, ComparedRuns second) {

@@ -7,8 +7,10 @@ import dev.earshot.specs.engine.loading.Operand;
 import dev.earshot.specs.engine.loading.Operand.Access;
 import dev.earshot.specs.engine.loading.Operand.CallSite;
 import dev.earshot.specs.engine.loading.Operation;
+import dev.earshot.specs.engine.loading.RecordingCalls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -197,7 +199,9 @@ final class ReachableInstructions {
         });
     }
 
-    private String body(AuthorsClass owner, MethodBody method) {
+    private String body(AuthorsClass owner, MethodBody compiled) {
+        BitSet recording = RecordingCalls.in(compiled, owner.type().getClassLoader());
+        MethodBody method = recording.isEmpty() ? compiled : compiled.retaining(i -> !recording.get(i));
         return descriptor(owner, method.descriptor()) + "\n"
                 + MethodText.of(
                         method,

@@ -3,7 +3,6 @@ package dev.earshot.runtime.monitor;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.monitor.Ahead.Done;
 import dev.earshot.runtime.monitor.Ahead.Failed;
 import dev.earshot.runtime.monitor.RunRecord.Closed;
@@ -56,7 +55,7 @@ import java.util.function.Supplier;
  * @hidden
  */
 @Internal
-public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver<P> {
+public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWatch<P> {
     private final Protocol<P> protocol;
     private final List<Object> inputs;
     private final Consumer<BrokenRun> onBroken;
@@ -204,7 +203,11 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void started(Pid p, P process) {
-        Object[] state = state(process);
+        startedIn(p, state(process));
+    }
+
+    /** The process has started with these field values. */
+    synchronized void startedIn(Pid p, Object[] state) {
         whenInitialised(() -> {
             try {
                 compare(p, new Done(null, state));
@@ -248,7 +251,12 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {
-        Done done = new Done(new Closed(heardOf, cause), state(process));
+        closedIn(p, heardOf, cause, state(process));
+    }
+
+    /** The process has closed its next round, and has these field values now. */
+    synchronized void closedIn(Pid p, PidSet heardOf, Cause cause, Object[] state) {
+        Done done = new Done(new Closed(heardOf, cause), state);
         whenInitialised(() -> {
             begin();
             settle(p);
@@ -315,7 +323,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         initialised(PidSet.of(p));
     }
 
-    /** Ends the run here, whatever its processes do later, and checks the pending cuts. */
+    @Override
     public synchronized void finish() {
         initialised(awaited);
         ahead.stopAll();
@@ -485,33 +493,30 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         return cut.round();
     }
 
-    /** How much of the run was checked, and where claims held. */
+    @Override
     public synchronized Looked looked() {
         return Looked.at(cuts, claims.held());
     }
 
-    /**
-     * The first claim that was false, with the run that led there.
-     *
-     * @throws ProtocolException if the code of a claim threw
-     */
+    @Override
     public synchronized Optional<BrokenRun> broken() {
         check();
         return Optional.ofNullable(broken);
     }
 
-    /**
-     * The first assumption on heard-of sets that the run did not keep, and in which round, the first being 1.
-     *
-     * @throws ProtocolException if the code of a claim threw
-     */
+    @Override
     public synchronized Optional<String> brokenAssumption() {
         check();
         return assumption();
     }
 
     private Optional<String> assumption() {
-        return facts.broken().map(it -> "\"" + it.assumption() + "\" in round " + (it.round() + 1));
+        return facts.broken().map(it -> breach(it.assumption(), it.round()));
+    }
+
+    /** How {@link #brokenAssumption} names an assumption that was broken in this round, counted from 0. */
+    static String breach(String assumption, int round) {
+        return "\"" + assumption + "\" in round " + (round + 1);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.model.MeasureRecipient;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
@@ -28,7 +29,10 @@ final class SickGroup<P extends RoundProcess<?, ?>> {
 
     private SickGroup(Protocol<P> protocol, Parameters parameters, PidSet healthy) {
         this.simulation = parameters.simulation(
-                protocol, parameters.draw(1), new SplittableRandom(1), Optional.of(new MessageMeter(timeout -> {})));
+                protocol,
+                parameters.draw(1),
+                new SplittableRandom(1),
+                Optional.of(new MessageMeter(new MeasureRecipient() {})));
         this.inputs = protocol.someInputs(parameters.n());
         this.healthy = healthy;
     }

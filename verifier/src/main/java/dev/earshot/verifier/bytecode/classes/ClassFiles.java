@@ -96,9 +96,7 @@ public final class ClassFiles {
             if (bytes == null) {
                 return Optional.empty();
             }
-            ClassNode node = new ClassNode();
-            new ClassReader(bytes).accept(node, options);
-            return Optional.of(node);
+            return Optional.of(ClassWithoutMeasures.parse(type, bytes.readAllBytes(), options));
         } catch (IOException e) {
             return Optional.empty();
         }
