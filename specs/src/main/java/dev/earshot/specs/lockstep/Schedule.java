@@ -1,5 +1,6 @@
 package dev.earshot.specs.lockstep;
 
+import java.util.stream.IntStream;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -65,6 +66,17 @@ public record Schedule(
     public Coordinators coordination() {
         Coordinators turns = Coordinators.rotating(n());
         return number -> number >= 0 && number < coordinators.size() ? coordinators.get(number) : turns.of(number);
+    }
+
+    /**
+     * Whether the processes coordinate in turn from p0 on, as they do when they run.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean takesTurns() {
+        return IntStream.range(0, coordinators.size())
+                .allMatch(number -> coordinators.get(number).index() == number % n());
     }
 
     /** A run of the algorithm with the inputs, coordinators and coins of this schedule, at its start. */

@@ -35,9 +35,7 @@ record ExploredContinuation(List<Schedule> runs, int impossible, long states, Op
         if (root.start().orElseThrow().round() > ContinuationStart.LAST_CHOSEN) {
             return skipped("runs of more than " + ContinuationStart.LAST_CHOSEN + " rounds are only sampled");
         }
-        if (!setup.everyChoice()
-                && !IntStream.range(0, root.coordinators().size())
-                        .allMatch(number -> root.coordinators().get(number).equals(Pid.of(number % root.n())))) {
+        if (!setup.everyChoice() && !root.takesTurns()) {
             return skipped("the search needs coordinators that take turns, and those of the run do not");
         }
         Searches<P> searches = new Searches<>(setup);

@@ -1,5 +1,10 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.CoordinatedProcess;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.lockstep.Schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;
@@ -113,11 +118,88 @@ class DerivedRoundsTest {
         }
     }
 
+    /** Needs the coordinators in the order of a running group. */
+    static class InOrder extends CoordinatedProcess<Boolean, Integer> {
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Greet());
+        }
+
+        boolean decides() {
+            return coord() == inTurn(phase());
+        }
+
+        final class Greet extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                if (!in.isEmpty() && decides()) {
+                    decide(0);
+                }
+            }
+        }
+
+        static void safety(Spec<? extends InOrder> spec) {
+            spec.invariant("zero", g -> g.forAll(p -> !p.decided() || p.decision() == 0));
+            spec.property("agreement", Consensus.agreement());
+        }
+
+        static final class Claims implements Specification<InOrder> {
+            @Override
+            public void specify(Spec<InOrder> spec) {
+                safety(spec);
+            }
+        }
+    }
+
+    static final class UnderTheFourth extends InOrder {
+        @Override
+        boolean decides() {
+            return coord() == inTurn(3);
+        }
+
+        static final class Claims implements Specification<UnderTheFourth> {
+            @Override
+            public void specify(Spec<UnderTheFourth> spec) {
+                safety(spec);
+            }
+        }
+    }
+
+    static final class Quorate extends Thirds {
+        @Parameter("least")
+        private final int least;
+
+        Quorate(int least) {
+            this.least = least;
+        }
+
+        @Override
+        boolean adopts(Mailbox<Integer> in) {
+            return super.adopts(in) && in.size() >= least;
+        }
+
+        static final class Claims implements Specification<Quorate> {
+            @Override
+            public void specify(Spec<Quorate> spec) {
+                safety(spec);
+                spec.constrain("least", p -> 3 * p.least > 2 * p.n() && p.least <= p.n());
+            }
+        }
+    }
+
     private static Report verified(Class<?> type, ProofStore store) {
         return new Verifier(ToyBudget.options(), Progress.none(), Reader.create(), store)
                 .inferring(true)
                 .deriving()
-                .verify(Protocol.of(type, Map.of()));
+                .verify(Protocol.of(type, type == Quorate.class ? Map.of("least", 3) : Map.of()));
     }
 
     @Test
@@ -167,6 +249,43 @@ class DerivedRoundsTest {
                                 lasso.loop().orElseThrow())
                         .holds())
                 .isFalse();
+    }
+
+    @Test
+    void a_run_that_blocks_only_with_chosen_coordinators_says_so() {
+        assertThat(ClosingSentence.of(verified(InOrder.class, ProofStore.none()))
+                        .orElseThrow())
+                .endsWith("; but the algorithm blocks, with some choice of coordinators");
+    }
+
+    @Test
+    void the_processes_take_turns_in_a_lasso_that_has_no_coordinators() {
+        Schedule alone = new Schedule(
+                UnderTheFourth.class.getName(),
+                Map.of(),
+                List.of(true, true, true, true),
+                List.of(),
+                List.of(),
+                List.of(HeardOfSets.complete(4)));
+        Protocol<UnderTheFourth> protocol = Protocol.of(UnderTheFourth::new);
+
+        assertThat(LassoCheck.of(protocol, alone, 0).doubt())
+                .contains("it reaches the goal of \"all decide\" in round 4");
+        assertThat(LassoCheck.of(protocol, alone.withCoordinator(0, Pid.of(0)), 0)
+                        .holds())
+                .isTrue();
+    }
+
+    @Test
+    void a_private_field_in_the_java_is_named() {
+        DerivedRounds derived = verified(Quorate.class, ProofStore.none())
+                .details()
+                .terminations()
+                .derived()
+                .get(0);
+
+        assertThat(derived.java()).contains("p.least");
+        assertThat(derived.remarks()).anyMatch(it -> it.startsWith("least is private in Quorate"));
     }
 
     @Test

@@ -201,6 +201,7 @@ public final class LassoCheck<P extends RoundProcess<?, ?>> {
         RepeatedLoop<P> loop = new RepeatedLoop<>(setup.protocol(), lasso, start);
         List<?> first = withoutNumbers(loop.run());
         Map<List<Integer>, GrowingNumbers.Snapshot> ends = new HashMap<>();
+        Map<List<Integer>, Integer> returns = new HashMap<>();
         for (int lap = 1; lap <= laps; lap++) {
             for (int i = start; i < lasso.rounds().size(); i++) {
                 loop.step();
@@ -215,8 +216,12 @@ public final class LassoCheck<P extends RoundProcess<?, ?>> {
             // the coordinators and coins of the first lap need not be those of the later ones
             if (lap > 1) {
                 GrowingNumbers.Snapshot now = growing.of(loop.run());
-                GrowingNumbers.Snapshot before = ends.put(normalForm(loop, plan), now);
-                if (before != null && growing.goOnAlike(before, now)) {
+                List<Integer> end = normalForm(loop, plan);
+                GrowingNumbers.Snapshot before = ends.put(end, now);
+                // the turn is no part of the state, but after n returns it has come back too
+                if (before != null
+                        && growing.goOnAlike(before, now)
+                        && returns.merge(end, 1, Integer::sum) >= (loop.takesTurns() ? lasso.n() : 1)) {
                     return Optional.empty();
                 }
             }

@@ -59,11 +59,16 @@ final class RepeatedLoop<P extends RoundProcess<?, ?>> {
         return coins.toss(process, round < Coins.INIT ? Coins.common(recorded(Coins.common(round))) : recorded(round));
     }
 
-    /** A number that the recorded rounds have not asked for gets the coordinator of the lap before. */
+    /** Whether the code asks for coordinators of which the lasso has none. The processes then take turns. */
+    boolean takesTurns() {
+        return schedule.coordinators().isEmpty() && !coordinators.isEmpty();
+    }
+
+    /** Otherwise, a number that the recorded rounds have not asked for gets the coordinator of the lap before. */
     private Pid coordinator(int number) {
         Pid chosen = coordinators.get(number);
         for (int earlier = number - phasesPerLap;
-                chosen == null && isRepeating && earlier >= 0;
+                chosen == null && isRepeating && !takesTurns() && earlier >= 0;
                 earlier -= phasesPerLap) {
             chosen = coordinators.get(earlier);
         }

@@ -236,7 +236,7 @@ public final class TerminationWording {
         withoutCondition(block.lasso()).ifPresent(rounds -> evidence.add(2, rounds));
         return withLasso(
                 Answer.BLOCKS,
-                "the good rounds allow " + share(block) + " to crash, and then the algorithm blocks",
+                "the good rounds allow " + share(block) + " to crash, and then the algorithm blocks" + ifChosen(block),
                 evidence,
                 "if it need not survive so many crashes, " + DERIVE + "; otherwise fix the algorithm",
                 block.lasso(),
@@ -253,7 +253,7 @@ public final class TerminationWording {
         }
         return withLasso(
                 Answer.BLOCKS,
-                "the algorithm blocks" + (hasCrash ? " " + ifCrashed(block) : ""),
+                "the algorithm blocks" + (hasCrash ? " " + ifCrashed(block) : "") + ifChosen(block),
                 evidence,
                 hasCrash
                         ? "fix the algorithm if it must survive that"
@@ -272,7 +272,7 @@ public final class TerminationWording {
         return new TerminationDiagnosis(
                 number.claim(),
                 number.answer(),
-                number.headline() + ", but the algorithm blocks " + ifCrashed(block),
+                number.headline() + ", but the algorithm blocks " + ifCrashed(block) + ifChosen(block),
                 evidence,
                 Optional.of("fix the algorithm if it must survive that"
                         + number.next().map(it -> "; otherwise " + it).orElse("")),
@@ -288,6 +288,9 @@ public final class TerminationWording {
         evidence.add("for n=" + lasso.schedule().n() + ", " + loop(lasso) + missesGoal() + ", although "
                 + (block.crashed().isEmpty() ? "all" : "the live") + " processes hear each other"
                 + (lasso.schedule().coordinators().stream().distinct().count() > 1 ? " and coordinate in turn" : ""));
+        if (!lasso.schedule().takesTurns()) {
+            evidence.add("the model allows the coordinators of this run, but a running group takes turns from p0 on");
+        }
         if (lasso.protocol().filter(it -> mayBeTold(it, lasso, block.crashed())).isPresent()) {
             evidence.add(
                     "a live process has a result, which a running group would tell the others; the rounds alone do not");
@@ -320,6 +323,10 @@ public final class TerminationWording {
 
     private static String share(StableRuns.Block block) {
         return block.crashed().size() + " of " + block.lasso().schedule().n() + " processes";
+    }
+
+    private static String ifChosen(StableRuns.Block block) {
+        return block.lasso().schedule().takesTurns() ? "" : ", with some choice of coordinators";
     }
 
     private static String ifCrashed(StableRuns.Block block) {

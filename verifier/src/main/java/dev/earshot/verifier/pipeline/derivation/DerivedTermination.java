@@ -1,5 +1,8 @@
 package dev.earshot.verifier.pipeline.derivation;
 
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.lang.reflect.Modifier;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.specs.GoodPhases;
@@ -177,6 +180,8 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
             ClaimProver.Result result) {
         List<String> remarks = new ArrayList<>();
         result.needs().ifPresent(needs -> needs.remarksBelowClaim().forEach(it -> remarks.add("progress: " + it)));
+        String java = candidate.java(result.needs().flatMap(LivenessRequirements::claimable));
+        remarks.addAll(privateFieldsIn(java));
         TerminationAnswers blocking = TerminationAnswers.NONE;
         // a condition sees one round, and so cannot ask for the same live processes in several
         boolean needsAll = search.needsAll(rounds);
@@ -201,9 +206,23 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                         .toList(),
                 result.needs().flatMap(LivenessRequirements::crashes),
                 remarks,
-                candidate.java(result.needs().flatMap(LivenessRequirements::claimable)),
+                java,
                 search.weakenings(rounds).stream().map(it -> new DerivedRounds.WeakerRounds(it.change(), it.run().map(this::ofStated))).toList());
         return blocking.and(new TerminationAnswers(List.of(), List.of(derived)));
+    }
+
+    /** The proof has read them regardless, but the compiler may not let the author's claims do so. */
+    private List<String> privateFieldsIn(String java) {
+        return Stream.<Class<?>>iterate(context.protocol.type(), it -> it != RoundProcess.class, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> Modifier.isPrivate(field.getModifiers()))
+                .filter(field -> Pattern.compile("\\bp\\." + Pattern.quote(field.getName()) + "\\b(?!\\()")
+                        .matcher(java)
+                        .find())
+                .map(field -> field.getName() + " is private in "
+                        + field.getDeclaringClass().getSimpleName()
+                        + "; claims outside that class must call a getter in its place")
+                .toList();
     }
 
     private String headline(GoodRoundDerivation<P> search, Verdict verdict) {
