@@ -79,6 +79,10 @@ class MeasuresTest {
                     recordEvent("timed-out", () -> true);
                 } else if (mistake == 7) {
                     recordEvent("heads", () -> coin());
+                } else if (mistake == 8) {
+                    recordEvent("either", () -> true);
+                } else if (mistake == 9) {
+                    recordValue("either", () -> 1);
                 }
             }
         }
@@ -174,6 +178,17 @@ class MeasuresTest {
 
         Ran tuned = run("experiment", "tune", study(lines));
         assertThat(tuned.out()).as(tuned.both()).contains("60ms", "measure:late");
+    }
+
+    @Test
+    void events_are_not_compared_with_values() throws IOException {
+        cells("events", "protocol: " + BEAT + "(mistake=8)");
+        cells("values", "protocol: " + BEAT + "(mistake=9)");
+
+        Ran ran = run("experiment", "compare", "events", "values", "--goal", "measure:either", "--ignore", "protocol");
+
+        assertThat(ran.err()).contains("counts measure:either as an event, and the other records it as a value");
+        assertThat(ran.exit()).isEqualTo(3);
     }
 
     @Test

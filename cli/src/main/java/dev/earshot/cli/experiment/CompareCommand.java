@@ -1,5 +1,6 @@
 package dev.earshot.cli.experiment;
 
+import dev.earshot.experiments.statistics.MeasureSum;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Question;
@@ -87,6 +88,7 @@ final class CompareCommand extends Question {
             if (statistic instanceof Measure measure) {
                 requireMeasure(first, one.first(), measure);
                 requireMeasure(second, one.second(), measure);
+                requireOneKind(one, measure);
             }
             boolean inFirst = one.first().estimate(statistic).isPresent();
             if (criterion != Criterion.MEAN
@@ -102,6 +104,17 @@ final class CompareCommand extends Question {
         Shortfall.ofGoal(measure, runs.measures()).ifPresent(lack -> {
             throw new InputException("a setting of " + folder + " " + lack.what() + "; " + lack.remedy());
         });
+    }
+
+    private void requireOneKind(Compared one, Measure measure) {
+        if (kindOf(measure, one.first()) != kindOf(measure, one.second())) {
+            throw new InputException("one of " + first + " and " + second + " counts " + measure.name()
+                    + " as an event, and the other records it as a value; record it in one way, and run that study again");
+        }
+    }
+
+    private static MeasureSum.Kind kindOf(Measure measure, ComparedRuns runs) {
+        return runs.measures().estimate(measure).orElseThrow().kind();
     }
 
     /** Two studies with one timeout each need name no rules, until their timeouts are compared. */

@@ -66,7 +66,8 @@ public final class MeasureEstimate implements StatisticEstimate {
 
     @Override
     public Interval interval() {
-        return interval(CostRatio.RISK);
+        // numbers may be negative although no run's sum is
+        return kind == MeasureSum.Kind.MEAN ? ratio.signedInterval(CostRatio.RISK) : interval(CostRatio.RISK);
     }
 
     private Interval interval(double risk) {
@@ -123,10 +124,10 @@ public final class MeasureEstimate implements StatisticEstimate {
                 runs);
     }
 
-    /** The ratio where all numbers of one side are 0. It is certain if the other side is certain to be 0, or above. */
+    /** The ratio where all numbers of one side are 0. A rare one may be missing, so two such sides tell nothing. */
     private static CostRatio overOrOfNothing(Interval top, Interval bottom, int runs) {
         if (top.high() == bottom.high()) {
-            return CostRatio.of(1, 0, 0, runs);
+            return CostRatio.of(1, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, runs);
         }
         double margin = top.low() > 0 || bottom.low() > 0 ? 0 : Double.POSITIVE_INFINITY;
         return CostRatio.of(top.estimate() / bottom.estimate(), margin, margin, runs);

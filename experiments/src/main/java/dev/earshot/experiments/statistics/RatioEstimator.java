@@ -87,7 +87,12 @@ public final class RatioEstimator {
         double error = Math.sqrt(variance());
         double t = student(units(), risk);
         double skew = error == 0 ? 0 : moment(3) / (6 * error * error * error);
-        return new Interval(estimate() - error * widened(t, skew), estimate(), estimate() + error * widened(t, -skew));
+        double below = error * widened(t, skew);
+        double above = error * widened(t, -skew);
+        // the powers of huge numbers overflow
+        return Double.isFinite(below + above)
+                ? new Interval(estimate() - below, estimate(), estimate() + above)
+                : Interval.unbounded(estimate());
     }
 
     private static double widened(double t, double skew) {

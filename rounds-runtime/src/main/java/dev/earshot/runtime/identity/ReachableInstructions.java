@@ -201,7 +201,7 @@ final class ReachableInstructions {
 
     private String body(AuthorsClass owner, MethodBody compiled) {
         BitSet recording = RecordingCalls.in(compiled, owner.type().getClassLoader());
-        MethodBody method = recording.isEmpty() ? compiled : compiled.retaining(i -> !recording.get(i));
+        MethodBody method = recording.isEmpty() ? compiled : compiled.withoutStatements(recording);
         return descriptor(owner, method.descriptor()) + "\n"
                 + MethodText.of(
                         method,

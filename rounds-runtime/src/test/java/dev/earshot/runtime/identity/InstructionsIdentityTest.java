@@ -162,6 +162,19 @@ class InstructionsIdentityTest {
 
     @Test
     @Tag("medium")
+    void a_measure_at_the_end_of_a_branch_does_not_count() throws Exception {
+        String branches = "if (rare == 5) { if (credit > 3) { credit--; } %s } else { credit++; } if (rare > unusual) {";
+        List<String> sources = List.of(
+                Auctions.edited("if (rare > unusual) {", branches.formatted("")),
+                Auctions.edited("if (rare > unusual) {", branches.formatted("recordValue(\"heard\", () -> rare);")));
+
+        List<Identity> all = Auctions.identities(folder, sources);
+
+        assertThat(all.get(1).difference(all.get(0))).isEmpty();
+    }
+
+    @Test
+    @Tag("medium")
     void comments_names_claims_enough_packages_and_options_of_the_compiler_do_not_count() throws Exception {
         List<String> sources = new ArrayList<>(List.of(Auctions.edited()));
         for (String[] edits : IGNORED) {

@@ -1,5 +1,6 @@
 package dev.earshot.specs.engine.loading;
 
+import java.util.BitSet;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,6 +60,24 @@ public record MethodBody(int access, String name, String descriptor, List<Operat
                         .mapToObj(code::get)
                         .toList(),
                 numbers);
+    }
+
+    /**
+     * The method as it is compiled without these statements. A jump to one that a {@code goto} follows then goes
+     * straight to the target of that.
+     */
+    public MethodBody withoutStatements(BitSet operations) {
+        List<Operation> jumping = code.stream()
+                .map(it -> it.retargeted(target -> beyond(operations, target)))
+                .toList();
+        return new MethodBody(access, name, descriptor, jumping, handlers).retaining(i -> !operations.get(i));
+    }
+
+    private int beyond(BitSet operations, int target) {
+        Operation next = code.get(operations.nextClearBit(target));
+        return operations.get(target) && next.opcode() == Operation.GOTO
+                ? next.targets().get(0)
+                : target;
     }
 
     private MethodBody renumbered(List<Operation> kept, int[] numbers) {

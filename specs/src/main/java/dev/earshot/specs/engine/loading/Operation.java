@@ -41,7 +41,7 @@ public record Operation(int opcode, int variable, Operand operand, List<Integer>
     private static final int ISTORE_0 = 0x3b;
     private static final int IINC = 0x84;
     private static final int IFEQ = 0x99;
-    private static final int GOTO = 0xa7;
+    static final int GOTO = 0xa7;
     private static final int JSR = 0xa8;
     private static final int TABLESWITCH = 0xaa;
     private static final int IRETURN = 0xac;
