@@ -181,6 +181,13 @@ class MeasuresTest {
     }
 
     @Test
+    void a_measure_of_runs_that_do_not_finish_is_marked_and_has_no_interval() throws IOException {
+        Ran ran = run("experiment", study("timeout: 10s", "limit: 20ms", "instances: 20"), "--out", "out");
+
+        assertThat(ran.out()).containsPattern(" [0-9.]+\\? ").contains("? too few runs finish, so the measure lacks");
+    }
+
+    @Test
     void events_are_not_compared_with_values() throws IOException {
         cells("events", "protocol: " + BEAT + "(mistake=8)");
         cells("values", "protocol: " + BEAT + "(mistake=9)");

@@ -225,7 +225,7 @@ record ExperimentAnswer(
                         .orElse(""));
             }
             asked.forEach(statistic ->
-                    row.add(setting.estimate(statistic).map(LATENCY::interval).orElse("")));
+                    row.add(LATENCY.interval(setting, statistic)));
             for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
                         .map(it -> NumberText.number(it.estimate()))

@@ -80,7 +80,7 @@ function answer(job, { name, answer: { text, evidence, next, never, definite, ru
 function derived({ text, proved, rounds, remarks, java }) {
   return div({ class: `answer derived ${proved ? '' : 'open'}` },
     strong(proved ? '' : '? ', text),
-    ul(rounds.map((round, i) => li(`${i + 1} ${round}`))),
+    rounds.map((round, i) => p(`${i + 1} ${round}`)),
     remarks.map((remark) => p({ class: 'muted' }, remark)),
     details(summary('To paste into specify'), pre(java)));
 }

@@ -1,5 +1,7 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.statistics.Statistic;
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
@@ -44,6 +46,17 @@ public record LatencyText(DoubleFunction<String> number) {
                 && (it.hasTooFew() ? bounds.high() : bounds.low()) < Double.POSITIVE_INFINITY;
         double low = it.statistic().isTime() ? Math.max(0, bounds.low()) : bounds.low();
         return estimate(it) + (isShown ? " [" + shown(it, low) + ", " + shown(it, bounds.high()) + "]" : "");
+    }
+
+    /** The same of a setting; empty if it has none. A recorded measure of runs that do not finish gets no interval. */
+    public String interval(SettingSummary setting, Statistic statistic) {
+        return setting.estimate(statistic)
+                .map(it -> isOfUnfinished(setting, statistic) ? estimate(it) + "?" : interval(it))
+                .orElse("");
+    }
+
+    static boolean isOfUnfinished(SettingSummary setting, Statistic statistic) {
+        return statistic instanceof Measure measure && !measure.isBuiltIn() && !setting.finishes();
     }
 
     private String shown(StatisticEstimate it, double value) {

@@ -214,7 +214,7 @@ final class ReportPage {
             ranking.winner(by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
-                            by.equals(ranking.goal()) ? by.name() : by.name() + " of " + figure(it, by) + " ms",
+                            by.equals(ranking.goal()) ? by.name() : by.name() + (ranking.goal().isTime() ? "" : " latency") + " of " + figure(it, by) + " ms",
                             (a, b) -> a + ", " + b));
         }
         for (SettingSummary it : settings) {
@@ -233,7 +233,7 @@ final class ReportPage {
     }
 
     private static String figure(SettingSummary setting, Statistic statistic) {
-        return setting.estimate(statistic).map(LATENCY::interval).orElse("");
+        return LATENCY.interval(setting, statistic);
     }
 
     private void latencies() {

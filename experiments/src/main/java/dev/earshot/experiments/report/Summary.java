@@ -345,6 +345,12 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     public List<String> notes() {
         List<String> notes = new ArrayList<>(LatencyText.legend(
                 settings.stream().flatMap(it -> it.latencies().stream()).toList(), LatencyStatistic.REPORTED));
+        if (settings.stream()
+                .anyMatch(it -> it.measures().recorded().stream()
+                        .anyMatch(measure -> LatencyText.isOfUnfinished(it, measure)))) {
+            notes.add("? too few runs finish, so the measure lacks what the slow instances would have recorded;"
+                    + " raise limit, or change the timeout");
+        }
         if (lacksHistograms()) {
             notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
         }

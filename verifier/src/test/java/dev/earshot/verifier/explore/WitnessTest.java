@@ -15,15 +15,15 @@ class WitnessTest {
     static final ArchRule exploration_is_independent_of_what_it_is_a_witness_for = noClasses()
             .that()
             .resideInAPackage("dev.earshot.verifier.explore..")
-            // what shows from the relation that phases are used as clocks only
+            // what shows from the relation that phases are used as clocks only, and that growing numbers are only compared
             .and()
             .haveNameNotMatching(
-                    ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseLinearityAnalysis|Phases|PhaseUse|TranslationCache)(\\$.*)?")
+                    ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseLinearityAnalysis|Phases|PhaseUse|GrowingNumberUses|TranslationCache)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.explore..",
-                    // it inserts probes into class files, and translates nothing
+                    // it edits class files, and translates nothing
                     "dev.earshot.verifier.bytecode.tracing",
                     "dev.earshot.verifier.logic.graph",
                     "dev.earshot.verifier.verdict",

@@ -149,7 +149,11 @@ class WeakeningTest {
     void a_run_that_breaks_only_what_the_proof_rests_on_decides_nothing() {
         Weakened found = weakened(spec -> {
                     spec.assume(PerRound.uniform());
-                    spec.assume("all hear of one", g -> g.exists(q -> g.forAll(p -> g.heard(p, q))));
+                    // no run reaches the exception, but only "alike" says so
+                    spec.assume(
+                            "all hear of one",
+                            g -> g.exists(q -> g.forAll(p -> g.heard(p, q)))
+                                    || (g.exists(p -> p.yes) && g.exists(p -> !p.yes) && g.none(p -> p.x)));
                     spec.invariant("alike", g -> g.forAll(p -> p.yes) || g.none(p -> p.yes));
                 })
                 .get(0);
@@ -158,6 +162,19 @@ class WeakeningTest {
         assertThat(found.without().detail())
                 .isEqualTo(
                         "the proof rests on \"alike\", which a run among 2 breaks; no run was found against the claims that count");
+    }
+
+    @Tag("medium")
+    @Test
+    void a_false_invariant_that_the_proof_does_not_need_is_no_obstacle() {
+        Weakened found = weakened(spec -> {
+                    spec.assume(PerRound.uniform());
+                    spec.assume("all hear of one", g -> g.exists(q -> g.forAll(p -> g.heard(p, q))));
+                    spec.invariant("alike", g -> g.forAll(p -> p.yes) || g.none(p -> p.yes));
+                })
+                .get(0);
+
+        assertThat(found.without().finding()).isEqualTo(Finding.PROVED);
     }
 
     @Tag("medium")

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.verifier.bytecode.tracing.ClassWithoutMeasures;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.types.ValueKind;

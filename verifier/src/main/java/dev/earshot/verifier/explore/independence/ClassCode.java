@@ -1,6 +1,6 @@
 package dev.earshot.verifier.explore.independence;
 
-import dev.earshot.verifier.bytecode.classes.ClassWithoutMeasures;
+import dev.earshot.verifier.bytecode.tracing.ClassWithoutMeasures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

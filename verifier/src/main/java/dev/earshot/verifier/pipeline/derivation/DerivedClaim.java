@@ -8,7 +8,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.explore.derivation.CounterFacts;
+import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
 import dev.earshot.verifier.explore.question.BareTermination;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.explore.derivation;
+package dev.earshot.verifier.pipeline.derivation.search;
 
 import dev.earshot.verifier.explore.search.HearingDemand;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.explore.derivation;
+package dev.earshot.verifier.pipeline.derivation.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.explore.derivation;
+package dev.earshot.verifier.pipeline.derivation.search;
 
 /**
  * A conjunction of conditions on the heard-of sets of one round. The numbers are sets of the thresholds of a

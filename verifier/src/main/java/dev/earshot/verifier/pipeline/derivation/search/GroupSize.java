@@ -1,4 +1,4 @@
-package dev.earshot.verifier.explore.derivation;
+package dev.earshot.verifier.pipeline.derivation.search;
 
 import java.util.Map;
 

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.bytecode.classes;
+package dev.earshot.verifier.bytecode.tracing;
 
 import dev.earshot.specs.engine.loading.ClassBody;
 import dev.earshot.specs.engine.loading.MethodBody;
