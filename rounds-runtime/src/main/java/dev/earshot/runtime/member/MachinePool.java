@@ -7,7 +7,13 @@ import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Reuses the machines of one process. An observed instance gets a machine of its own. */
+/**
+ * Reuses the machines of one process. An observed instance gets a machine of its own.
+ *
+ * <p>With a machine, an instance takes over the {@link LiveInstance} of an ended one, and so its entry in the
+ * {@link Deadlines}. Its timer still runs out once and never early, but among overdue events it may be ranked by the old
+ * entry's time. That order is part of a simulated run, so an observed instance must have a new entry.
+ */
 final class MachinePool<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
     private final Effects effects;
