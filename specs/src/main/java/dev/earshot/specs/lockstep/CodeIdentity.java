@@ -73,10 +73,29 @@ public final class CodeIdentity {
                 .toList();
     }
 
-    /** The hash of one of Earshot's own classes and the Earshot classes that it uses, without other libraries. */
+    /**
+     * The hash of one of Earshot's own classes and the Earshot classes that it uses, without other libraries. It only reads
+     * their files, since a command runs few of those classes, and loading the others would delay it.
+     */
     public static String ofEarshot(Class<?> type) {
-        String earshot = RoundProcess.class.getPackageName().replaceFirst("[^.]+$", "");
-        return computed(type, other -> other.getName().startsWith(earshot)).hash();
+        String earshot =
+                RoundProcess.class.getPackageName().replaceFirst("[^.]+$", "").replace('.', '/');
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        Deque<String> open = new ArrayDeque<>(List.of(type.getName().replace('.', '/')));
+        Set<String> seen = new HashSet<>(open);
+        while (!open.isEmpty()) {
+            String name = open.remove();
+            LoadedClassFile file = LoadedClassFile.beside(type, name);
+            if (file.bytes.length > 0) {
+                files.put(name.replace('/', '.'), file.bytes);
+            }
+            for (String used : file.used) {
+                if (used.startsWith(earshot) && seen.add(used)) {
+                    open.add(used);
+                }
+            }
+        }
+        return hash(files);
     }
 
     /**
@@ -86,7 +105,7 @@ public final class CodeIdentity {
      */
     @Internal
     public static String withoutRuntime(Class<?> type) {
-        return computed(type, other -> !isOfJdk(other) && !isOfRuntime(other)).hash();
+        return of(type, other -> !isOfJdk(other) && !isOfRuntime(other));
     }
 
     private static boolean isOfRuntime(Class<?> type) {
@@ -150,6 +169,11 @@ public final class CodeIdentity {
         return classes;
     }
 
+    /** The hash of the class and of those that it reaches through classes that belong. It loads them. */
+    static String of(Class<?> type, Predicate<Class<?>> belongs) {
+        return computed(type, belongs).hash();
+    }
+
     private static Read computed(Class<?> type, Predicate<Class<?>> belongs) {
         List<Class<?>> classes = reachable(type, belongs);
         return new Read(hash(classes, Map.of()), List.copyOf(classes));
@@ -168,6 +192,10 @@ public final class CodeIdentity {
         SortedMap<String, byte[]> files = new TreeMap<>();
         classes.forEach(
                 each -> files.put(each.getName(), others.getOrDefault(each.getName(), LoadedClassFile.of(each).bytes)));
+        return hash(files);
+    }
+
+    private static String hash(SortedMap<String, byte[]> files) {
         MessageDigest digest = Sha256.digest();
         files.forEach((name, bytes) -> {
             digest.update((name + " " + bytes.length + "\n").getBytes(StandardCharsets.UTF_8));

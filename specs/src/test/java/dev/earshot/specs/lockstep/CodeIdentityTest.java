@@ -170,4 +170,12 @@ class CodeIdentityTest {
         assertThat(one).isNotEqualTo(other);
         assertThat(Protocol.of(() -> new ToyOneThirdRule<Integer>()).identity()).isEqualTo(one);
     }
+
+    @Test
+    void reading_the_files_of_earshot_gives_the_hash_that_loading_its_classes_gives() {
+        for (Class<?> type : List.of(StepChecker.class, ToyFloodMin.class)) {
+            assertThat(CodeIdentity.ofEarshot(type))
+                    .isEqualTo(CodeIdentity.of(type, other -> other.getName().startsWith("dev.earshot.")));
+        }
+    }
 }
