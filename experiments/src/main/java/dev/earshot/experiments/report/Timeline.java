@@ -4,6 +4,7 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.plot.Svg;
 import dev.earshot.experiments.run.SimulatedRun;
 import dev.earshot.runtime.core.Cause;
+import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * The first instance of a simulated run as a picture: a lane for each process, a box for each round, a line for each
@@ -39,6 +41,8 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
     private final List<Box> boxes = new ArrayList<>();
     private final long[] opened;
     private final long[] decided;
+    private PidSet ended = PidSet.empty();
+    private long lastEnd;
     private SimulatedRun<P> run;
 
     private Timeline(Protocol<P> protocol, int n) {
@@ -49,16 +53,28 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
         Arrays.fill(decided, -1);
     }
 
-    /** The picture of this run, which is run once more for it. */
+    /** The picture of this run, which is run once more for it, as far as the picture goes. */
     static String of(Setting setting, long seed) {
-        return draw(setting, seed, setting.parameters().protocol());
+        return draw(setting, seed, setting.parameters().protocol(), Timeline::isComplete);
     }
 
-    private static <P extends RoundProcess<?, ?>> String draw(Setting setting, long seed, Protocol<P> protocol) {
+    /** The same picture from the whole run, as a reference. */
+    static String ofWholeRun(Setting setting, long seed) {
+        return draw(setting, seed, setting.parameters().protocol(), any -> false);
+    }
+
+    private static <P extends RoundProcess<?, ?>> String draw(
+            Setting setting, long seed, Protocol<P> protocol, Predicate<Timeline<P>> stops) {
         Timeline<P> timeline = new Timeline<>(protocol, setting.parameters().n());
         timeline.run = new SimulatedRun<>(protocol, setting.parameters(), seed, timeline);
-        timeline.run.run();
+        timeline.run.monitorNone();
+        timeline.run.run(() -> stops.test(timeline));
         return timeline.svg();
+    }
+
+    /** Whether the first instance has ended at all processes, and time has moved on. Nothing later is drawn. */
+    private boolean isComplete() {
+        return ended.size() == n && run.now() > lastEnd;
     }
 
     @Override
@@ -92,6 +108,12 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
     @Override
     public void output(Pid p, int round, Object value) {
         decided[p.index()] = run.now();
+    }
+
+    @Override
+    public void ended(Pid p, End reason) {
+        ended = ended.with(p);
+        lastEnd = run.now();
     }
 
     private String svg() {

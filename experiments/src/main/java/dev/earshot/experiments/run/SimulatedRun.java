@@ -151,6 +151,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         monitored = 1;
     }
 
+    /** Monitors no instance. That is for repeating a run that has been judged. */
+    public void monitorNone() {
+        monitored = 0;
+    }
+
     void rowsTo(Consumer<String> taker) {
         totals.rowsTo(taker);
     }
