@@ -1,6 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.experiments.statistics.MeasureSum;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Question;
@@ -22,6 +21,7 @@ import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
 import dev.earshot.experiments.statistics.LatencyStatistic;
 import dev.earshot.experiments.statistics.Measure;
+import dev.earshot.experiments.statistics.MeasureSum;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.runtime.notation.Nearest;
 import java.nio.file.Path;
@@ -108,8 +108,9 @@ final class CompareCommand extends Question {
 
     private void requireOneKind(Compared one, Measure measure) {
         if (kindOf(measure, one.first()) != kindOf(measure, one.second())) {
-            throw new InputException("one of " + first + " and " + second + " counts " + measure.name()
-                    + " as an event, and the other records it as a value; record it in one way, and run that study again");
+            throw new InputException(
+                    "one of " + first + " and " + second + " counts " + measure.name()
+                            + " as an event, and the other records it as a value; record it in one way, and run that study again");
         }
     }
 

@@ -224,8 +224,7 @@ record ExperimentAnswer(
                         .map(gaps -> LATENCY.estimate(gaps, LatencyStatistic.GAP))
                         .orElse(""));
             }
-            asked.forEach(statistic ->
-                    row.add(LATENCY.interval(setting, statistic)));
+            asked.forEach(statistic -> row.add(LATENCY.interval(setting, statistic)));
             for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
                         .map(it -> NumberText.number(it.estimate()))

@@ -1,11 +1,11 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.statistics.Statistic;
-import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.LatencyEstimate;
 import dev.earshot.experiments.statistics.LatencyStatistic;
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.PooledLatencies;
+import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.statistics.StatisticEstimate;
 import java.util.ArrayList;
 import java.util.List;

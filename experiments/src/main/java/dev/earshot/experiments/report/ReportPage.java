@@ -214,7 +214,10 @@ final class ReportPage {
             ranking.winner(by)
                     .ifPresent(it -> lowest.merge(
                             it.setting(),
-                            by.equals(ranking.goal()) ? by.name() : by.name() + (ranking.goal().isTime() ? "" : " latency") + " of " + figure(it, by) + " ms",
+                            by.equals(ranking.goal())
+                                    ? by.name()
+                                    : by.name() + (ranking.goal().isTime() ? "" : " latency") + " of " + figure(it, by)
+                                            + " ms",
                             (a, b) -> a + ", " + b));
         }
         for (SettingSummary it : settings) {

@@ -163,7 +163,8 @@ class InstructionsIdentityTest {
     @Test
     @Tag("medium")
     void a_measure_at_the_end_of_a_branch_does_not_count() throws Exception {
-        String branches = "if (rare == 5) { if (credit > 3) { credit--; } %s } else { credit++; } if (rare > unusual) {";
+        String branches =
+                "if (rare == 5) { if (credit > 3) { credit--; } %s } else { credit++; } if (rare > unusual) {";
         List<String> sources = List.of(
                 Auctions.edited("if (rare > unusual) {", branches.formatted("")),
                 Auctions.edited("if (rare > unusual) {", branches.formatted("recordValue(\"heard\", () -> rare);")));

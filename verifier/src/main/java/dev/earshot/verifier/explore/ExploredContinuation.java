@@ -1,6 +1,5 @@
 package dev.earshot.verifier.explore;
 
-import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.explore.claims.Findings;
@@ -9,7 +8,6 @@ import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**

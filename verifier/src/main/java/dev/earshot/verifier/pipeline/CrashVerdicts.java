@@ -91,7 +91,8 @@ final class CrashVerdicts<P extends RoundProcess<?, ?>> {
         Optional<Answer> known = stored.find();
         Answer answer = known.orElseGet(() -> stored.keep(solve(claim, settings)));
         if (!answer.found().isProved()) {
-            String hint = "the bound must hold for every n, also the smallest; claim what they tolerate, or let the algorithm decide in good rounds that ask for less";
+            String hint =
+                    "the bound must hold for every n, also the smallest; claim what they tolerate, or let the algorithm decide in good rounds that ask for less";
             return row(
                     claim,
                     new Verdict.Unknown(answer.found().tolerated(), Optional.empty(), "", hint),

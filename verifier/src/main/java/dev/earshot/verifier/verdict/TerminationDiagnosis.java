@@ -1,6 +1,5 @@
 package dev.earshot.verifier.verdict;
 
-import java.util.function.UnaryOperator;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /**
  * Whether an algorithm reaches the goal of a termination claim at all, and after how many good rounds. It is no verdict.
@@ -79,7 +79,8 @@ public record TerminationDiagnosis(
 
     /** The same answer on another claim, with its lasso changed so. */
     public TerminationDiagnosis about(String other, UnaryOperator<Trace> change) {
-        return new TerminationDiagnosis(other, answer, headline, evidence, next, times, isProved, lasso.map(change), crashed);
+        return new TerminationDiagnosis(
+                other, answer, headline, evidence, next, times, isProved, lasso.map(change), crashed);
     }
 
     /** The same answer with another next step. */

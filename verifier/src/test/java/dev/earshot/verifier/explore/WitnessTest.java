@@ -15,7 +15,8 @@ class WitnessTest {
     static final ArchRule exploration_is_independent_of_what_it_is_a_witness_for = noClasses()
             .that()
             .resideInAPackage("dev.earshot.verifier.explore..")
-            // what shows from the relation that phases are used as clocks only, and that growing numbers are only compared
+            // what shows from the relation that phases are used as clocks only, and that growing numbers are only
+            // compared
             .and()
             .haveNameNotMatching(
                     ".*\\.independence\\.(IntervalAnalysis|TimestampAbstraction|PhaseLinearityAnalysis|Phases|PhaseUse|GrowingNumberUses|TranslationCache)(\\$.*)?")

@@ -1,16 +1,15 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.specs.CoordinatedProcess;
-import dev.earshot.specs.HeardOfSets;
-import dev.earshot.specs.Parameter;
-import dev.earshot.specs.Pid;
-import dev.earshot.specs.lockstep.Schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
@@ -18,6 +17,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;

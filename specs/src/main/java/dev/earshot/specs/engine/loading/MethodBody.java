@@ -1,10 +1,10 @@
 package dev.earshot.specs.engine.loading;
 
-import java.util.BitSet;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

@@ -1,12 +1,12 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.verifier.bytecode.tracing.ClassWithoutMeasures;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.bytecode.resolution.Resolution;
 import dev.earshot.verifier.bytecode.resolution.Unresolved;
+import dev.earshot.verifier.bytecode.tracing.ClassWithoutMeasures;
 import dev.earshot.verifier.logic.transition.CodePlace;
 import dev.earshot.verifier.logic.transition.DeepStack;
 import java.io.IOException;

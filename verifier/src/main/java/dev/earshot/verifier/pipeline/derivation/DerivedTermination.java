@@ -1,34 +1,34 @@
 package dev.earshot.verifier.pipeline.derivation;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.lang.reflect.Modifier;
-import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Disagreement;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
-import dev.earshot.verifier.pipeline.derivation.search.GoodRoundDerivation;
-import dev.earshot.verifier.pipeline.derivation.search.RoundCondition;
 import dev.earshot.verifier.explore.question.BareTermination;
 import dev.earshot.verifier.explore.termination.SmallGroups;
 import dev.earshot.verifier.explore.termination.StableFindings;
 import dev.earshot.verifier.explore.termination.TerminationWording;
+import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
+import dev.earshot.verifier.pipeline.derivation.search.GoodRoundDerivation;
+import dev.earshot.verifier.pipeline.derivation.search.RoundCondition;
 import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.refute.Instances;
 import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Answers when an algorithm reaches a goal. It searches the weakest good rounds in small groups, and has them proved for all
@@ -169,7 +169,8 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
 
     /** The same run of the algorithm as it is stated, so that no report shows the search's termination in it. */
     private Trace ofStated(Trace run) {
-        Trace stated = Trace.execute(context.instances.loader().load(run.schedule().parameters()), run.schedule(), "");
+        Trace stated =
+                Trace.execute(context.instances.loader().load(run.schedule().parameters()), run.schedule(), "");
         return run.loop().isPresent() ? stated.withLoop(run.loop().getAsInt()) : stated;
     }
 
@@ -207,7 +208,10 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                 result.needs().flatMap(LivenessRequirements::crashes),
                 remarks,
                 java,
-                search.weakenings(rounds).stream().map(it -> new DerivedRounds.WeakerRounds(it.change(), it.run().map(this::ofStated))).toList());
+                search.weakenings(rounds).stream()
+                        .map(it -> new DerivedRounds.WeakerRounds(
+                                it.change(), it.run().map(this::ofStated)))
+                        .toList());
         return blocking.and(new TerminationAnswers(List.of(), List.of(derived)));
     }
 
