@@ -201,6 +201,19 @@ class ExamplesTest {
     }
 
     @Test
+    void good_rounds_tolerate_crashes() {
+        Protocol<HalfRule> protocol = Protocol.of(HalfRule::new, spec -> {
+            spec.termination("all decide")
+                    .when(PerRound.uniformMoreThan(2, 3))
+                    .then("all have decided", Consensus.allDecided())
+                    .times(2)
+                    .tolerates("fewer than n/3");
+        });
+
+        assertThat(protocol.spec().crashClaims()).hasSize(1);
+    }
+
+    @Test
     void a_good_round_gets_its_claim_later() {
         Protocol<HalfRule> protocol = Protocol.of(HalfRule::new, spec -> {
             spec.termination("ends").when(PerRound.complete()).then().then("all have decided", Consensus.allDecided());

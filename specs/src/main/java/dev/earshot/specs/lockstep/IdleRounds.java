@@ -104,7 +104,6 @@ public final class IdleRounds<P extends RoundProcess<?, ?>> {
                 }
             } catch (StepException | ProtocolException | IllegalArgumentException noSuchRun) {
                 // there are no inputs to try, or the code throws, which verdicts and runs report
-                continue;
             }
         }
         return List.copyOf(found.values());

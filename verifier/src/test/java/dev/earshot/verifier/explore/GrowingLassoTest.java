@@ -108,10 +108,10 @@ class GrowingLassoTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Count());
+            return List.of(new Wait());
         }
 
-        final class Count extends Round<Integer> {
+        final class Wait extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {}
 
