@@ -74,22 +74,20 @@ class TerminationAnswersTest {
 
     @Test
     void good_rounds_that_allow_too_many_crashes_are_named_and_replaced() throws IOException {
-        Ran ran = verify("NoWhen", "--format", "json", "--out", "report");
-
-        assertThat(ran.out())
+        assertThat(verify("NoWhen").out())
                 .contains(
                         "the good rounds allow 1 of 2 processes to crash",
                         "good rounds 1 (Collect) and 3 (Acknowledge) have no condition",
                         "DERIVED  NoWhen decides in these good rounds; proved for all n");
-        assertThat(Files.readString(folder.resolve("report/report.json")))
+        assertThat(verify("NoWhen", "--format", "json").out())
                 .contains("\"derived\"", "\"fewer than n/2\"");
     }
 
     @Test
     void the_java_that_is_printed_for_a_counter_is_proved_when_it_is_pasted() throws IOException {
         String out = verify("ConfidenceVote").out();
-        String java =
-                out.substring(out.indexOf("paste this into specify:") + 24, out.indexOf("\nPROVED  ConfidenceVote"));
+        int start = out.indexOf("paste this into specify:") + 24;
+        String java = out.substring(start, out.indexOf("\n\n", start));
         String safety = "Consensus.claim(spec, p -> p.preference);";
 
         Ran pasted = edited("ConfidenceVote", safety, safety + java);
