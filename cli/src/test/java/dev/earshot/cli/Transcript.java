@@ -184,7 +184,7 @@ final class Transcript {
         String repository = System.setProperty(
                 "earshot.repository", FixtureRepository.shared().toString());
         try {
-            return Ran.in(
+            return Ran.deriving(
                     folder,
                     words.stream()
                             .skip(1)

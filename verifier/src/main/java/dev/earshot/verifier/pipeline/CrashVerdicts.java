@@ -92,7 +92,8 @@ final class CrashVerdicts<P extends RoundProcess<?, ?>> {
         Answer answer = known.orElseGet(() -> stored.keep(solve(claim, settings)));
         if (!answer.found().isProved()) {
             String hint =
-                    "the bound must hold for every n, also the smallest; claim what they tolerate, or let the algorithm decide in good rounds that ask for less";
+                    "the bound must hold also for the smallest n; claim what they tolerate, or let the algorithm"
+                    + " decide in good rounds that ask for less";
             return row(
                     claim,
                     new Verdict.Unknown(answer.found().tolerated(), Optional.empty(), "", hint),
