@@ -79,8 +79,7 @@ class TerminationAnswersTest {
                         "the good rounds allow 1 of 2 processes to crash",
                         "good rounds 1 (Collect) and 3 (Acknowledge) have no condition",
                         "DERIVED  NoWhen decides in these good rounds; proved for all n");
-        assertThat(verify("NoWhen", "--format", "json").out())
-                .contains("\"derived\"", "\"fewer than n/2\"");
+        assertThat(verify("NoWhen", "--format", "json").out()).contains("\"derived\"", "\"fewer than n/2\"");
     }
 
     @Test

@@ -91,8 +91,7 @@ final class CrashVerdicts<P extends RoundProcess<?, ?>> {
         Optional<Answer> known = stored.find();
         Answer answer = known.orElseGet(() -> stored.keep(solve(claim, settings)));
         if (!answer.found().isProved()) {
-            String hint =
-                    "the bound must hold also for the smallest n; claim what they tolerate, or let the algorithm"
+            String hint = "the bound must hold also for the smallest n; claim what they tolerate, or let the algorithm"
                     + " decide in good rounds that ask for less";
             return row(
                     claim,
