@@ -173,7 +173,8 @@ class CodeIdentityTest {
 
     @Test
     void reading_the_files_of_earshot_gives_the_hash_that_loading_its_classes_gives() {
-        for (Class<?> type : List.of(StepChecker.class, ToyFloodMin.class)) {
+        // all that these use can be loaded without an optional library
+        for (Class<?> type : List.of(ToyOneThirdRule.class, ToyFloodMin.class)) {
             assertThat(CodeIdentity.ofEarshot(type))
                     .isEqualTo(CodeIdentity.of(type, other -> other.getName().startsWith("dev.earshot.")));
         }
