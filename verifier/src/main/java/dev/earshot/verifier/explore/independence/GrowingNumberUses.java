@@ -10,6 +10,7 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.walk.TermMemo;
+import dev.earshot.verifier.logic.transition.DeepStack;
 import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.Layout;
@@ -49,9 +50,15 @@ final class GrowingNumberUses {
     private boolean isOnlyCompared = true;
     private double small;
 
-    GrowingNumberUses(RoundSystem system, PhaseLinearityAnalysis magnitudes) {
+    private GrowingNumberUses(RoundSystem system, PhaseLinearityAnalysis magnitudes) {
         this.system = system;
         this.magnitudes = magnitudes;
+    }
+
+    static GrowingNumbers find(
+            RoundSystem system, int n, Map<String, Integer> parameters, Set<String> claims, TimestampAbstraction clocks) {
+        return DeepStack.call(() -> new GrowingNumberUses(system, new PhaseLinearityAnalysis(system, n, parameters, false))
+                .of(claims, clocks));
     }
 
     GrowingNumbers of(Set<String> claims, TimestampAbstraction clocks) {

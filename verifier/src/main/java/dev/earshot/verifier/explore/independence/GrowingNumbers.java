@@ -3,7 +3,6 @@ package dev.earshot.verifier.explore.independence;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.logic.transition.DeepStack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -55,9 +54,7 @@ public final class GrowingNumbers {
         return TranslationCache.of(protocol, claims, () -> {})
                 .system()
                 .filter(any -> !protocol.isAltered())
-                .map(read -> DeepStack.call(() -> new GrowingNumberUses(
-                                read, new PhaseLinearityAnalysis(read, n, protocol.parameters(), false))
-                        .of(claims, clocks)))
+                .map(read -> GrowingNumberUses.find(read, n, protocol.parameters(), claims, clocks))
                 .orElse(NONE);
     }
 
