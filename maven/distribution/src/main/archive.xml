@@ -35,6 +35,7 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>benchmarks/*.md</include>
+        <include>benchmarks/derivation/answers.md</include>
         <include>cli/src/test/resources/releases/README.md</include>
         <include>corpus/README.md</include>
         <include>corpus/answers.tsv</include>
