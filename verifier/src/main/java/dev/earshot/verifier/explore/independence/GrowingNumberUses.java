@@ -56,9 +56,14 @@ final class GrowingNumberUses {
     }
 
     static GrowingNumbers find(
-            RoundSystem system, int n, Map<String, Integer> parameters, Set<String> claims, TimestampAbstraction clocks) {
-        return DeepStack.call(() -> new GrowingNumberUses(system, new PhaseLinearityAnalysis(system, n, parameters, false))
-                .of(claims, clocks));
+            RoundSystem system,
+            int n,
+            Map<String, Integer> parameters,
+            Set<String> claims,
+            TimestampAbstraction clocks) {
+        return DeepStack.call(
+                () -> new GrowingNumberUses(system, new PhaseLinearityAnalysis(system, n, parameters, false))
+                        .of(claims, clocks));
     }
 
     GrowingNumbers of(Set<String> claims, TimestampAbstraction clocks) {
