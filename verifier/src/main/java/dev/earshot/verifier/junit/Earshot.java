@@ -11,6 +11,7 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.store.LemmaDirectory;
+import dev.earshot.verifier.store.CacheFolder;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.parameters.SmallestParameters;
 import java.nio.file.Path;
@@ -36,14 +37,14 @@ import org.junit.jupiter.api.DynamicTest;
  *
  * <p>That verifier first {@linkplain Verifier#withLemmas tries the lemmas} in the folder {@code earshot-lemmas}, or in the
  * one that {@code earshot.lemmas} names. It writes them only if {@code earshot.saveLemmas} is {@code true}. If
- * {@code earshot.cache} names a folder, it keeps a {@link ProofStore} there.
+ * {@code earshot.cache} names a folder, it keeps a {@link ProofStore} there. The value {@code user} names the
+ * store of the command line and the build plugins.
  */
 public final class Earshot {
     private Earshot() {}
 
     private static ProtocolVerifier usual() {
-        String cache = System.getProperty("earshot.cache", "");
-        ProofStore store = cache.isEmpty() ? ProofStore.none() : ProofStore.in(Path.of(cache));
+        ProofStore store = CacheFolder.store(System.getProperty("earshot.cache", ""), System.getenv());
         Path lemmas = Path.of(System.getProperty("earshot.lemmas", LemmaDirectory.USUAL));
         return new Verifier(Options.usual(), Progress.none(), Reader.create(), store)
                 .withLemmas(lemmas, Boolean.getBoolean("earshot.saveLemmas"))

@@ -26,6 +26,8 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class CacheFolder {
+    private static final String RESULTS = "results";
+    private static final String OF_USER = "user";
     private static final String OWN = "earshot";
     private static final String IN_HOME = ".cache";
 
@@ -37,6 +39,17 @@ public final class CacheFolder {
     /** The folder, which need not exist; empty for a user without a home. Nothing is written. */
     public static Optional<Path> of(Map<String, String> environment) {
         return of(environment, System.getProperty("user.home", ""));
+    }
+
+    /**
+     * The store that the system property {@code earshot.cache} names: none if the setting is empty, that of the command
+     * line if it is {@code user}, and otherwise the one in that folder.
+     */
+    public static ProofStore store(String setting, Map<String, String> environment) {
+        Optional<Path> folder = setting.equals(OF_USER)
+                ? of(environment).map(caches -> caches.resolve(RESULTS))
+                : Optional.of(setting).filter(it -> !it.isEmpty()).map(Path::of);
+        return folder.map(ProofStore::in).orElseGet(ProofStore::none);
     }
 
     static Optional<Path> of(Map<String, String> environment, String accountHome) {

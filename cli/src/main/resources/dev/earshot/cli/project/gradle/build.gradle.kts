@@ -17,6 +17,7 @@ tasks.test {
     maxHeapSize = "2g"
     // Z3 is native code, and proofs take less CPU without the optimising compiler
     jvmArgs("--enable-native-access=ALL-UNNAMED", "@compiler@")
-    systemProperty("earshot.cache", "build/earshot-cache")
+    // the cache of ./earshot; -Pearshot.cache= proves everything again
+    systemProperty("earshot.cache", providers.gradleProperty("earshot.cache").getOrElse("user"))
     @logging@
 }

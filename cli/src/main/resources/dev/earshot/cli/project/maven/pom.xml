@@ -35,7 +35,8 @@
         <version>3.6.1</version>
         <configuration>
           <systemPropertyVariables>
-            <earshot.cache>${project.build.directory}/earshot-cache</earshot.cache>
+            <!-- the cache of ./earshot and of the plugin; -Dearshot.cache= proves everything again -->
+            <earshot.cache>user</earshot.cache>
           </systemPropertyVariables>
         </configuration>
       </plugin>
