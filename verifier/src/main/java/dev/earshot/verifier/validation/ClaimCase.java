@@ -25,6 +25,7 @@ import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -32,6 +33,7 @@ import java.util.function.Function;
 /** Compares the claims. */
 final class ClaimCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
+    private final Map<String, Claim<P>> claims;
     private final World world;
     private final Structure structure;
     private final GlobalState<P> now;
@@ -39,8 +41,10 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
     private final GlobalState<P> start;
     private final GlobalState<P> after;
 
-    ClaimCase(Protocol<P> protocol, World world) {
+    /** @param claims those of the protocol, by name */
+    ClaimCase(Protocol<P> protocol, Map<String, Claim<P>> claims, World world) {
         this.protocol = protocol;
+        this.claims = claims;
         this.world = world;
         this.structure = world.structure();
         List<P> processes = processes(Tense.NOW, world.round());
@@ -130,7 +134,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
 
         void compare(RoundSystem system, Moved moved) {
             for (GuidedClaim read : system.claims()) {
-                claim(read, named(spec.claims(), Claim::name, read.name()).orElseThrow(), moved);
+                claim(read, Objects.requireNonNull(claims.get(read.name())), moved);
             }
             for (GuidedClaim read : system.assumptions()) {
                 Assumption<P> stated =

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -45,6 +46,9 @@ final class Drawing {
     private final Aims aims;
     private final Style style;
     private final List<Long> recurring = new ArrayList<>();
+    /** For each look at the integers of the aims, whether other aims would have given the same. */
+    private final List<Predicate<Aims>> looks = new ArrayList<>();
+
     private boolean plain;
 
     Drawing(Aims aims, RandomGenerator random) {
@@ -75,14 +79,36 @@ final class Drawing {
     private long basic(Style wanted) {
         return switch (wanted) {
             case SMALL -> random.nextInt(FEW) - 1L;
-            case AIMED ->
-                aims.integers().isEmpty()
-                        ? random.nextInt(FEW)
-                        : aims.integers().get(random.nextInt(aims.integers().size()));
+            case AIMED -> aimed();
             case POWERS -> (random.nextBoolean() ? 1 : -1) * (1L << power());
             case ENDS -> ENDS[random.nextInt(ENDS.length)];
             case MIXED -> basic(Style.values()[random.nextInt(Style.MIXED.ordinal())]);
         };
+    }
+
+    private long aimed() {
+        int count = aims.integers().size();
+        looks.add(other -> other.integers().size() == count);
+        if (count == 0) {
+            return random.nextInt(FEW);
+        }
+        int index = random.nextInt(count);
+        long drawn = aims.integers().get(index);
+        looks.add(other -> other.integers().get(index) == drawn);
+        return drawn;
+    }
+
+    /**
+     * Whether these aims would have given the same numbers from the same seed. Once the size, phase and parameters of a case
+     * are drawn, that holds of all its further values too.
+     */
+    boolean isSameFor(Aims other) {
+        for (Predicate<Aims> look : looks) {
+            if (!look.test(other)) {
+                return false;
+            }
+        }
+        return other.isExtreme() == aims.isExtreme() && other.texts().equals(aims.texts());
     }
 
     private int power() {
@@ -98,14 +124,19 @@ final class Drawing {
         if (!large) {
             return 1 + random.nextInt(aims.isExtreme() ? LARGEST_EXTREME_N : LARGEST_SMALL_N);
         }
-        List<Long> mentioned = aims.integers().stream()
-                .filter(each -> each >= LARGEST_SMALL_N && each < (hasCollections ? LARGEST_N / 10 : LARGEST_N))
-                .toList();
+        List<Long> mentioned = largeSizes(aims, hasCollections);
+        looks.add(other -> largeSizes(other, hasCollections).equals(mentioned));
         if (!mentioned.isEmpty() && random.nextBoolean()) {
             return (int) (mentioned.get(random.nextInt(mentioned.size())) + random.nextInt(3));
         }
         int most = hasCollections ? LARGEST_SMALL_N + 1 : random.nextInt(FEW) == 0 ? LARGEST_N / 2 : LARGEST_N / 6;
         return LARGEST_SMALL_N + 1 + random.nextInt(most);
+    }
+
+    private static List<Long> largeSizes(Aims aims, boolean hasCollections) {
+        return aims.integers().stream()
+                .filter(each -> each >= LARGEST_SMALL_N && each < (hasCollections ? LARGEST_N / 10 : LARGEST_N))
+                .toList();
     }
 
     /** A number of the phase, such that there is a next round. */

@@ -63,6 +63,10 @@ record ValidationCaseSettings(
                 system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
     }
 
+    ValidationCaseSettings aimingAt(Aims other) {
+        return new ValidationCaseSettings(system, written, other, moments, constrained, sorts, choices, width);
+    }
+
     /** Whether a state has functions of other things than one or two processes. */
     boolean hasCollections() {
         return system.functions().stream()

@@ -2,6 +2,7 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.transition.DeepStack;
@@ -10,13 +11,15 @@ import dev.earshot.verifier.logic.transition.Tense;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Translation validation: the code of an algorithm is run on many cases, and the terms that were read from it are
@@ -70,6 +73,9 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     /** By the values of the parameters, which many cases share. */
     private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
+
+    /** The claims of each of those, by name. */
+    private final Map<Protocol<P>, Map<String, Claim<P>>> stated = new IdentityHashMap<>();
 
     private final Scope scope;
     private final OptionalInt round;
@@ -203,18 +209,15 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Runs random cases for new validators of statements of one system. Those that aim at the same values share their
-     * cases, which takes less time; each ends as if it had run alone.
+     * Runs random cases for new validators of statements of one system. Each ends as if it had run alone, but a
+     * case is built once for all that draw it. Most cases use none of the integers in which their aims differ.
      *
      * @param cancelled asked whether to stop soon
      * @throws AssertionError if the two differ in a case, which is an error of the reader; the message has the case
      */
     public static <P extends RoundProcess<?, ?>> void runTogether(
             List<Validator<P>> validators, int cases, BooleanSupplier cancelled) {
-        Map<Aims, List<Validator<P>>> alike = new LinkedHashMap<>();
-        validators.forEach(each ->
-                alike.computeIfAbsent(each.aims, any -> new ArrayList<>()).add(each));
-        alike.values().forEach(group -> group.get(0).runRandom(group, cases, cancelled));
+        validators.stream().findFirst().ifPresent(first -> first.runRandom(validators, cases, cancelled));
     }
 
     private void runRandom(List<Validator<P>> group, int cases, BooleanSupplier cancelled) {
@@ -233,18 +236,54 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             group.forEach(each -> each.random++);
             boolean large = hasLargeGroups && (random % LARGE == 0 || i == cases);
             boolean isLookedAt = random <= LOOKED_AT / step;
-            repaired = repaired.wideEnough(tried -> compare(
+            repaired = compareAll(
                     group,
+                    repaired,
                     forms.size(),
                     "seed " + number,
-                    () -> new World(tried, new SplittableRandom(number), round, large, isLookedAt)));
+                    tried -> new World(tried, new SplittableRandom(number), round, large, isLookedAt));
             if (hasNull && random % WITH_NULL == 1) {
-                any = any.wideEnough(tried -> compare(
+                any = compareAll(
                         group,
+                        any,
                         1,
                         "seed " + number + " with any null",
-                        () -> new World(tried, new SplittableRandom(~number), round, false, true)));
+                        tried -> new World(tried, new SplittableRandom(~number), round, false, true));
             }
+        }
+    }
+
+    /** Compares each validator in the case that is made for its aims, and returns the settings that were wide enough. */
+    private ValidationCaseSettings compareAll(
+            List<Validator<P>> all,
+            ValidationCaseSettings settings,
+            int count,
+            String which,
+            Function<ValidationCaseSettings, World> making) {
+        List<Validator<P>> waiting = all;
+        ValidationCaseSettings wide = settings;
+        while (!waiting.isEmpty()) {
+            Aims first = waiting.get(0).aims;
+            ValidationCaseSettings aimed = wide.aimingAt(first);
+            Optional<World> world = made(making, aimed);
+            Map<Boolean, List<Validator<P>>> byCase = waiting.stream()
+                    .collect(Collectors.partitioningBy(
+                            each -> world.isPresent() ? world.get().isSameFor(each.aims) : each.aims.equals(first)));
+            List<Validator<P>> sharing = byCase.get(true);
+            wide = aimed.wideEnough(tried ->
+                    compare(sharing, count, which, tried.width() == aimed.width() ? world : made(making, tried)));
+            waiting = byCase.get(false);
+        }
+        return wide;
+    }
+
+    /** Empty if a constructor rejects the values of the case. */
+    private static Optional<World> made(
+            Function<ValidationCaseSettings, World> making, ValidationCaseSettings settings) {
+        try {
+            return Optional.of(making.apply(settings));
+        } catch (JavaValues.Rejected | ArithmeticException e) {
+            return Optional.empty();
         }
     }
 
@@ -267,11 +306,12 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;
-                common = common.wideEnough(tried -> compare(
+                common = compareAll(
                         List.of(this),
+                        common,
                         1,
                         "a case made for a branch, seed " + number,
-                        () -> new World(tried, new SplittableRandom(number), structure, round, changed)));
+                        tried -> new World(tried, new SplittableRandom(number), structure, round, changed));
             }
             return null;
         });
@@ -307,14 +347,12 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     }
 
     /** Compares the first so many forms of each validator in one case, and tells whether the effort sufficed. */
-    private boolean compare(List<Validator<P>> group, int count, String which, Supplier<World> making) {
-        World world;
-        try {
-            world = making.get();
-        } catch (JavaValues.Rejected | ArithmeticException e) {
+    private boolean compare(List<Validator<P>> group, int count, String which, Optional<World> made) {
+        if (made.isEmpty()) {
             group.forEach(each -> each.impossible++);
             return true;
         }
+        World world = made.get();
         int size = world.n > Drawing.LARGEST_SMALL_N ? 1 : 0;
         List<Validator<P>> solvent = new ArrayList<>();
         for (Validator<P> each : group) {
@@ -394,7 +432,11 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             new RoundCase<>(instance, systems, world, comparison).compare();
         }
         if (scope != Scope.ROUND) {
-            claims.add(new ClaimCase<>(instance, world));
+            claims.add(new ClaimCase<>(instance, stated.computeIfAbsent(instance, Validator::claimsByName), world));
         }
+    }
+
+    private static <P extends RoundProcess<?, ?>> Map<String, Claim<P>> claimsByName(Protocol<P> instance) {
+        return instance.spec().claims().stream().collect(Collectors.toMap(Claim::name, claim -> claim));
     }
 }

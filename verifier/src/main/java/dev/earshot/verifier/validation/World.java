@@ -223,6 +223,11 @@ final class World {
         }
     }
 
+    /** Whether the seed of this random case gives the same case for other aims. */
+    boolean isSameFor(Aims other) {
+        return drawing.isSameFor(other);
+    }
+
     /** Whether a structure describes the case. */
     boolean isGiven() {
         return given.isPresent();
