@@ -165,6 +165,11 @@ final class InductionGoals {
 
     /** That each way to its point establishes the lemma. */
     List<ProofGraphNode> of(CandidateLemma.AtPoint lemma) {
+        return single(lemma).stream().map(this::compose).toList();
+    }
+
+    /** The same goals, each about its round alone. */
+    List<ProofGraphNode> single(CandidateLemma.AtPoint lemma) {
         if (points.isGap(lemma.point())) {
             ProgramPoints.Gap gap = points.gap(lemma.point());
             TargetObligation link = links(gap.termination()).get(gap.link());
@@ -181,8 +186,7 @@ final class InductionGoals {
     private ProofGraphNode establishing(CandidateLemma.AtPoint lemma, ProofObligation like, int point) {
         Term goal = system.after(like.round(), lemma.term());
         ProofObligation own = Obligations.rewritten(like, sequent -> sequent.withGoal("lemma", goal));
-        return compose(new ProofGraphNode(
-                single(own, own.alternatives().get(0), point), Optional.of(own), Optional.of(lemma)));
+        return new ProofGraphNode(single(own, own.alternatives().get(0), point), Optional.of(own), Optional.of(lemma));
     }
 
     private ProofGraphNode initially(CandidateLemma.AtPoint lemma) {

@@ -240,7 +240,8 @@ public final class InvariantSearch {
                     new SupportingLemmaFinder(grammar, examples, induction, refuter, pool, cones, budget);
             boolean hasLiars =
                     system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
-            ProofEscalation escalation = new ProofEscalation(induction, forAll, pool, hasLiars, progress);
+            LemmasOfAllRounds allRounds = new LemmasOfAllRounds(goals, induction, examples);
+            ProofEscalation escalation = new ProofEscalation(induction, forAll, pool, allRounds, hasLiars, progress);
             LemmaTrace trace = new LemmaTrace(prover.attempts(), pool, budget);
             ProofGraph graph = new ProofGraph(goals, escalation, examples, supporter, pool, cones, progress, trace);
             InvariantSearch search = new InvariantSearch(goals, induction, forAll, graph, budget, prover.attempts());

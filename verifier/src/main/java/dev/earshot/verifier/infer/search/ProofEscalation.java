@@ -23,6 +23,7 @@ final class ProofEscalation {
     private final InductionChecker induction;
     private final GoalProver prover;
     private final LemmaPool pool;
+    private final LemmasOfAllRounds allRounds;
     private final InvariantSearchListener progress;
 
     /** With altered messages, a composed proof or counterexample that is not found soon is seldom found later. */
@@ -43,12 +44,14 @@ final class ProofEscalation {
             InductionChecker induction,
             GoalProver prover,
             LemmaPool pool,
+            LemmasOfAllRounds allRounds,
             boolean hasLiars,
             InvariantSearchListener progress) {
         this.hasLiars = hasLiars;
         this.induction = induction;
         this.prover = prover;
         this.pool = pool;
+        this.allRounds = allRounds;
         this.progress = progress;
     }
 
@@ -73,7 +76,7 @@ final class ProofEscalation {
         if (isProved(goal, lean, first)) {
             return true;
         }
-        if (first == Attempt.HASTY || (hasLiars && goal.form.hearsInSeveralRounds())) {
+        if (first == Attempt.HASTY || (hasLiars && goal.form.hearsInSeveralRounds()) || allRounds.addThoseOf(goal)) {
             return cut(goal);
         }
         if (isReopened(goal, induction.failsInAnotherGroup(goal))) {
@@ -92,6 +95,11 @@ final class ProofEscalation {
         return (!isTooLarge && isProved(goal, lean, Attempt.GLANCE))
                 || isReopened(goal, induction.failsInLargerGroup(goal))
                 || (goal.form.hearsInSeveralRounds() ? proveSeveralRounds(goal, lean) : proveOneRound(goal, lean));
+    }
+
+    /** Cuts a composed goal if its last round follows from the lemmas that all rounds keep. */
+    boolean cutAtOnce(ProofGraphNode goal) {
+        return goal.form.isComposed() && allRounds.support(goal) && cut(goal);
     }
 
     /** A phase with many lemmas takes the prover long. Once it has failed to follow one, it gets little effort for the next. */

@@ -196,6 +196,9 @@ final class ProofGraph {
 
     /** Finds the support of an open goal, or the proof of a supported one; false if the goal has failed. */
     private boolean advance(ProofGraphNode goal, Closure closure) {
+        if (escalation.cutAtOnce(goal)) {
+            return true;
+        }
         return goal.status == Status.OPEN
                 ? support(goal, closure)
                 : escalation.prove(goal, closure.free(goal), () -> likely(goal, closure));

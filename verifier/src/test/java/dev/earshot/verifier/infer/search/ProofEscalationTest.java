@@ -33,11 +33,8 @@ class ProofEscalationTest {
         GoalProver forAll = new GoalProver(goals, prover, new Session(system, prover).memory(), 1, budget);
         StateAccessPaths parts = new StateAccessPaths(protocol, system);
         ClauseGrammar grammar = new ClauseGrammar(system, parts);
-        LemmaPool pool = new LemmaPool(
-                grammar,
-                new ConjectureGenerator(system, parts, grammar),
-                new ReachableStateSamples(system, grammar, grammar.all(), budget),
-                budget);
+        ReachableStateSamples examples = new ReachableStateSamples(system, grammar, grammar.all(), budget);
+        LemmaPool pool = new LemmaPool(grammar, new ConjectureGenerator(system, parts, grammar), examples, budget);
         List<CandidateLemma.AtPoint> properties = goals.system.claims().stream()
                 .filter(ProofGraph::isProperty)
                 .map(it -> new CandidateLemma(it, goals.rounds()).at(0))
@@ -55,7 +52,8 @@ class ProofEscalationTest {
 
         try (InductionChecker induction =
                 new InductionChecker(goals, prover, List.of(3), List.of(), 1, grammar.landmarks.carried, budget)) {
-            new ProofEscalation(induction, forAll, pool, false, (done, total, task) -> {})
+            LemmasOfAllRounds allRounds = new LemmasOfAllRounds(goals, induction, examples);
+            new ProofEscalation(induction, forAll, pool, allRounds, false, (done, total, task) -> {})
                     .dropUnused(agreement, Set.of(), lemma -> List.of());
         }
 
