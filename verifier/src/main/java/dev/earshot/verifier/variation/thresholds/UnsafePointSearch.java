@@ -24,10 +24,17 @@ import java.util.stream.Stream;
 /**
  * Finds values of n and the parameters at which a run breaks a claim. It asks three blocks, and four if those have no run.
  *
+ * <p>Among many rounds, each point without a run uses up a whole budget. So if the phases are long, short runs come first,
+ * and random points are tried only with as many rounds as some run has needed.
+ *
  * @param <P> the processes
  */
 final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoCloseable {
     private static final int PHASES = 2;
+
+    /** Runs of more rounds are searched only after those of 2, 4, 8 and so on. */
+    private static final int MANY_ROUNDS = 9;
+
     private static final int LARGEST = 100;
     private static final long UNITS = 3_000_000;
 
@@ -37,7 +44,9 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
     /** The sample ends early after so many points without a run, which take longer. */
     private static final int SAFE_SAMPLES = 6;
 
+    /** Those of three blocks by their rounds, and then one of four. */
     private final List<BlockSearch<P>> searches;
+
     private final List<Inequality> ranges;
 
     /** The parameters, and then n. */
@@ -45,6 +54,9 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
 
     /** In a fixed random order. */
     private final List<int[]> untried;
+
+    /** The index of the search that tries random points. */
+    private int sampling;
 
     /** @param ranges bound the parameters, besides the system's constraints */
     UnsafePointSearch(
@@ -56,9 +68,10 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
             PointGrid grid) {
         int rounds = system.places().opening() + PHASES * system.places().perPhase();
         int largest = Math.max(LARGEST, grid.largestValue());
-        this.searches = IntStream.of(3, 4)
-                .mapToObj(blocks -> new BlockSearch<>(
-                        prover, protocol, system, claims, new BlockBounds(blocks, rounds, largest, UNITS)))
+        this.searches = Stream.concat(
+                        lengths(rounds).mapToObj(length -> new BlockBounds(3, length, largest, UNITS)),
+                        Stream.of(new BlockBounds(4, rounds, largest, UNITS)))
+                .map(bounds -> new BlockSearch<>(prover, protocol, system, claims, bounds))
                 .toList();
         this.ranges = new ArrayList<>(ranges);
         int largestGroup = Math.max(LARGEST, grid.largestGroup());
@@ -75,6 +88,11 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
         Collections.shuffle(untried, new Random(0));
     }
 
+    private static IntStream lengths(int rounds) {
+        IntStream shorter = IntStream.iterate(2, it -> rounds > MANY_ROUNDS && 2 * it <= rounds, it -> 2 * it);
+        return IntStream.concat(shorter, IntStream.of(rounds));
+    }
+
     /**
      * Some runs at points that the condition allows; none only if the search of all its points finds none. Left to itself, the
      * solver gives points in a corner, which rule out few other conditions. So random points are tried first.
@@ -87,14 +105,24 @@ final class UnsafePointSearch<P extends RoundProcess<?, ?>> implements AutoClose
             int[] point = points.next();
             if (condition.stream().allMatch(it -> it.allows(point))) {
                 points.remove();
-                Optional<BlockSearch.Refutation> found = searches.get(0).anyOfOneSize(exactly(point));
+                Optional<BlockSearch.Refutation> found = searches.get(sampling).anyOfOneSize(exactly(point));
                 found.ifPresent(it -> runs.add(it.run()));
                 safe += found.isPresent() ? 0 : 1;
             }
         }
-        return runs.isEmpty()
-                ? first(search -> search.any(formula(condition))).stream().toList()
-                : runs;
+        return runs.isEmpty() ? anyRun(formula(condition)).stream().toList() : runs;
+    }
+
+    private Optional<Trace> anyRun(Term condition) {
+        for (int i = sampling; i < searches.size(); i++) {
+            Optional<BlockSearch.Refutation> found = searches.get(i).any(condition);
+            if (found.isPresent()) {
+                // four blocks cost too much for random points
+                sampling = i == searches.size() - 1 ? sampling : i;
+                return found.map(BlockSearch.Refutation::run);
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -19,6 +19,7 @@ import dev.earshot.verifier.family.CompiledFamily;
 import dev.earshot.verifier.family.FlexibleVariants;
 import dev.earshot.verifier.family.Variant;
 import dev.earshot.verifier.family.VariantShape;
+import dev.earshot.verifier.infer.search.TenVotes;
 import dev.earshot.verifier.refute.blocks.OneStepWithLiars;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,6 +129,11 @@ class ThresholdDerivationTest {
     @Test
     void the_run_for_a_weaker_condition_breaks_a_claim_although_the_code_can_throw_too() {
         assertDerived(Protocol.of(() -> new Unguarded(1, 1)), "q1 + 2 q2 > 2 n");
+    }
+
+    @Test
+    void ten_rounds_in_a_phase_have_the_condition_of_one() {
+        assertDerived(Protocol.of(() -> new TenVotes(1, 1)), "q1 + 2 q2 > 2 n");
     }
 
     @Test
