@@ -50,6 +50,9 @@ final class ShortAttempts {
     /** A search for a proof after its opening strategies. */
     private record Glance(ProofSearch.Goal goal, Optional<Outcome.Proved> proof, long nanos) {}
 
+    /** With so many earlier rounds, a short proof of a false form fails for far more than a counterexample costs. */
+    private static final int MANY_ROUNDS = 4;
+
     private final Session session;
     private final Prover prover;
     private final ProofsByPremises store;
@@ -70,6 +73,7 @@ final class ShortAttempts {
     private final Memo<ObligationForm, Optional<ShortProof>> first = new Memo<>(this::findOrProve);
     private final Memo<ObligationForm, Glance> glances = new Memo<>(this::glance);
     private final Memo<ObligationForm, Optional<ShortProof>> continued = new Memo<>(this::continueProof);
+    private final Memo<ObligationForm, SmallGroups> searchedAsFalse = new Memo<>(this::searchAsFalse);
     private final Memo<ObligationForm, SmallGroups> searchedAlone = new Memo<>(this::searchAlone);
     private final Memo<List<Labelled>, List<SmallGroups>> searchedTogether = new Memo<>(this::searchTogether);
 
@@ -269,7 +273,15 @@ final class ShortAttempts {
         Sequent sequent = form.sequent();
         ProofSearch.Goal goal = new ProofSearch.Goal(
                 prover, sequent, isLeftToInference(form) ? ProofStrategy.beforeCutting(sequent) : ProofStrategy.TABLE);
-        return new Glance(goal, goal.glance(), System.nanoTime() - start);
+        Optional<Outcome.Proved> proof = isRefutedFirst(form) ? Optional.empty() : goal.glance();
+        return new Glance(goal, proof, System.nanoTime() - start);
+    }
+
+    /** Where invariants are left to inference, a form of many rounds is probably false, and is searched before it is tried. */
+    private boolean isRefutedFirst(ObligationForm form) {
+        return isLeftToInference(form)
+                && form.composed().orElseThrow().step() >= MANY_ROUNDS
+                && searchedAsFalse.of(form).refuted().isPresent();
     }
 
     private Optional<ShortProof> continueProof(ObligationForm form) {
@@ -285,11 +297,16 @@ final class ShortAttempts {
     private SmallGroups searchAlone(ObligationForm form) {
         int least = session.groups().least();
         if (proofOf(form).isEmpty()) {
-            return prover.search(form.sequent(), afterFailedProof(form, least));
+            return searchedAsFalse.of(form);
         }
         return recalled.of(form).isPresent()
                 ? prover.search(form.sequent(), afterInference(least))
                 : new BoundedCheck(prover, least).of(List.of(form.sequent())).get(0);
+    }
+
+    private SmallGroups searchAsFalse(ObligationForm form) {
+        return prover.search(
+                form.sequent(), afterFailedProof(form, session.groups().least()));
     }
 
     /** A form that has resisted a short proof is probably false. */
