@@ -152,7 +152,10 @@ public final class Tuner {
                 .toList();
     }
 
-    /** Whether the leader is as good as the best, and so are its rivals if there are runs to spare for them. */
+    /**
+     * Whether the leader is as good as the best, and so are its rivals if there are runs to spare for them. Runs are spare
+     * until a tenth of the budget is spent.
+     */
     private boolean isSettled(TuningRace race, List<Double> rivals, boolean thorough) {
         return race.leader()
                 .filter(leader -> (thorough ? rivals : List.of(leader))

@@ -22,6 +22,7 @@ final class ReconnectPolicy {
     /** What a new connection has for its handshakes and a first answer. */
     static final int ATTEMPT = 5;
 
+    /** However slow a link is, no wait is longer than so many ticks. */
     static final int LONGEST = 120;
 
     /** The wait for a congested message stream is halved after five minutes in which it sufficed. */
