@@ -20,14 +20,14 @@ class AmbiguousImportTest {
     @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"import", "import static"})
-    void the_import_that_the_page_on_upgrading_gives_tells_the_two_types_named_read_apart(String keyword)
+    void the_import_that_the_page_on_actors_gives_tells_the_two_types_named_read_apart(String keyword)
             throws IOException {
         String program = "import dev.earshot.log.*; " + keyword + " dev.earshot.runtime.typed.MemberBehavior.*;"
                 + " class Both { Read how = Read.LEASE; Command<Integer, Integer> message; }";
 
         assertThat(compiling(program)).contains("reference to Read is ambiguous");
         assertThat(compiling(CURE + program)).isEmpty();
-        assertThat(Repository.root().resolve("docs/deploy/upgrading.md"))
+        assertThat(Repository.root().resolve("docs/reference/actors.md"))
                 .content()
                 .contains("`" + CURE + "`");
     }
