@@ -7,8 +7,9 @@ import java.util.Optional;
 /**
  * The state of all processes at the start of the same round. Claims are predicates over it.
  *
- * <p>{@link #heard}, {@link #heardCount}, {@link #safelyHeard} and {@link #safelyHeardCount} refer to the round that
- * starts here: they may be used in assumptions, in the conditions of good phases, and on the earlier state of a step.
+ * <p>{@link #heard}, {@link #heardOf}, {@link #heardCount}, {@link #safelyHeard} and {@link #safelyHeardCount} refer to
+ * the round that starts here: they may be used in assumptions, in the conditions of good phases, and on the earlier state
+ * of a step.
  *
  * @param <P> the processes
  */
@@ -33,6 +34,22 @@ public interface Global<P> {
 
     /** The number of processes of which the condition holds. */
     int count(Condition<P> condition);
+
+    /**
+     * The processes of which the condition holds, as in {@code p.isQuorum(g.those(q -> q.ts > 0))}.
+     *
+     * @since 0.10.0
+     */
+    default PidSet those(Condition<P> condition) {
+        List<Pid> found = new ArrayList<>();
+        existsValue(p -> p, p -> {
+            if (condition.holds(p)) {
+                found.add(((RoundProcess<?, ?>) p).id());
+            }
+            return false;
+        });
+        return PidSet.of(found.toArray(Pid[]::new));
+    }
 
     /** Whether the condition holds of the value that the term has at some process. */
     <V> boolean existsValue(Term<P, V> term, Condition<V> condition);
@@ -74,6 +91,15 @@ public interface Global<P> {
 
     /** Whether q is in HO(p, r), r being the round that starts here. */
     boolean heard(P p, P q);
+
+    /**
+     * HO(p, r), r being the round that starts here.
+     *
+     * @since 0.10.0
+     */
+    default PidSet heardOf(P p) {
+        return those(q -> heard(p, q));
+    }
 
     /** |HO(p, r)|, r being the round that starts here. */
     int heardCount(P p);

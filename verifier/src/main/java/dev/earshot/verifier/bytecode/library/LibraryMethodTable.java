@@ -20,8 +20,8 @@ final class LibraryMethodTable {
             PidSet: contains ofBits ofWords bits bound: unread
             Pid PidSet: hashCode toString: unread
             PidMap: of get with where values
-            Global: n phase round at alive forAll exists none count existsValue distinct: open
-            Global: heard heardCount safelyHeard safelyHeardCount: open
+            Global: n phase round at alive forAll exists none count those existsValue distinct: open
+            Global: heard heardOf heardCount safelyHeard safelyHeardCount: open
             Integer Long Short Byte Boolean: valueOf equals compareTo: values
             Integer Long Short Byte: intValue longValue: values
             Short Byte: shortValue: values

@@ -42,6 +42,10 @@ final class GlobalMeanings {
         table.add(global, "exists(Condition)", each((call, p) -> Terms.exists(p, condition(call, p, false))));
         table.add(global, "none(Condition)", each((call, p) -> Terms.forAll(p, Terms.not(condition(call, p, false)))));
         table.add(global, "count(Condition)", each((call, p) -> Terms.count(p, condition(call, p, true))));
+        table.add(global, "those(Condition)", call -> {
+            Var p = process(call);
+            return new Val.Data(new Datum.Members(p, condition(call, p, true)));
+        });
         table.add(global, "existsValue(Term, Condition)", GlobalMeanings::existsValue);
         table.add(global, "existsValue(Class, Condition)", GlobalMeanings::existsConstant);
         table.add(global, "distinct(Term)", GlobalMeanings::distinct);
@@ -51,6 +55,10 @@ final class GlobalMeanings {
                 call -> new Val.Process(call.as(Val.Process.class, 1).pid(), view(call)));
         table.add(global, "at(Pid)", call -> new Val.Process(call.term(1, Sort.PID), view(call)));
         table.add(global, "heard(Object, Object)", call -> Val.bool(Vocabulary.heard(pid(call, 1), pid(call, 2))));
+        table.add(global, "heardOf(Object)", call -> {
+            Var q = Var.fresh("q", Sort.PID);
+            return new Val.Data(new Datum.Members(q, Vocabulary.heard(pid(call, 1), q)));
+        });
         table.add(global, "heardCount(Object)", call -> {
             Var q = Var.fresh("q", Sort.PID);
             return Val.integer(Terms.count(q, Vocabulary.heard(pid(call, 1), q)));

@@ -72,6 +72,11 @@ record LiveProcesses<P extends RoundProcess<?, ?>>(Global<P> all, PidSet live, i
     }
 
     @Override
+    public PidSet heardOf(P p) {
+        return all.heardOf(p);
+    }
+
+    @Override
     public int heardCount(P p) {
         return all.heardCount(p);
     }
