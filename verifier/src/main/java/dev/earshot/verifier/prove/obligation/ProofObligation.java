@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something to be proved for a claim.
@@ -59,6 +60,24 @@ public record ProofObligation(
         ENFORCED,
         /** An assumption, or the condition of a good round, can be met from every state in question. */
         POSSIBLE
+    }
+
+    /** Compares the name first, since the obligations of a round have equal hypotheses, one for each invariant. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other
+                || (other instanceof ProofObligation that
+                        && name.equals(that.name)
+                        && components().equals(that.components()));
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    private List<Object> components() {
+        return List.of(kind, claim, where, round, alternatives, consistent, origin, ranges, link, isOfUnreadCounter);
     }
 
     /** Whether every claim about all runs depends on it. */
