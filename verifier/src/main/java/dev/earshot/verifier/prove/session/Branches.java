@@ -143,7 +143,7 @@ public final class Branches {
             }
         }
         // where the groups were too hard to search, little says that the branch is dead, and proofs are costly too
-        Outcome proof = effort < BUDGET || none == largest ? prover.proveForAll(never) : prover.glance(never);
+        Outcome proof = prover.proveAsWritten(never, effort < BUDGET || none == largest);
         return Optional.of(new Obstacle(index, proof instanceof Outcome.Proved, none));
     }
 }

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks of one verification, and cancels them. The obligations come first; all other tasks use the threads
@@ -35,6 +36,9 @@ public final class VerificationScheduler implements AutoCloseable {
     private final OverruledProofs overruled = new OverruledProofs();
     private final AtomicInteger known = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
+
+    /** Proves the laws of quorums for all other provers; made with the first of them. */
+    private @Nullable Prover forLaws;
 
     /** Creates this many threads. */
     public VerificationScheduler(int threads, Workers.Told told) {
@@ -108,19 +112,19 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** A prover that is cancelled with the verification, and whose effort the {@link #meter} counts. */
     public Prover prover(Settings settings) {
-        return cancelledWithAll(new Prover(settings, meter::spend, attempts));
+        return cancelledWithAll(sharingLaws(settings, meter::spend, attempts));
     }
 
     /** The same for a task that runs beside the stages of the pipeline, and so is traced with a stage of its own. */
     @SuppressWarnings("exports")
     public Prover prover(Settings settings, Attempt.Stage stage) {
-        return cancelledWithAll(new Prover(settings, meter::spend, attempts.at(stage)));
+        return cancelledWithAll(sharingLaws(settings, meter::spend, attempts.at(stage)));
     }
 
     /** The same, which also tells what it spends. */
     @SuppressWarnings("exports")
     public Prover prover(Settings settings, Attempt.Stage stage, LongConsumer spent) {
-        return cancelledWithAll(new Prover(settings, spent.andThen(meter::spend), attempts.at(stage)));
+        return cancelledWithAll(sharingLaws(settings, spent.andThen(meter::spend), attempts.at(stage)));
     }
 
     /** The same, which is also cancelled once it has spent so many units in all. It is for one thread. */
@@ -131,7 +135,7 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /** One for cross-checks. The meter does not count it, since they run whenever a thread is idle. */
     public Prover proverForChecks(Settings settings) {
-        return cancelledWithAll(new Prover(settings, units -> {}, attempts.at(Attempt.Stage.CROSS_CHECKS)));
+        return cancelledWithAll(sharingLaws(settings, units -> {}, attempts.at(Attempt.Stage.CROSS_CHECKS)));
     }
 
     /** One for advice, which is also cancelled once it has spent so many units in all. The meter does not count them. */
@@ -141,7 +145,7 @@ public final class VerificationScheduler implements AutoCloseable {
 
     private Prover limited(Settings settings, Attempt.Stage stage, long units, LongConsumer counted) {
         EffortMeter own = new EffortMeter();
-        Prover prover = new Prover(settings, counted.andThen(own::spend), attempts.at(stage));
+        Prover prover = sharingLaws(settings, counted.andThen(own::spend), attempts.at(stage));
         own.whenReached(units, () -> {
             prover.cancel();
             return true;
@@ -169,6 +173,15 @@ public final class VerificationScheduler implements AutoCloseable {
     /** The effort of the proofs, of inference, and of the solver's searches for runs. */
     public EffortMeter meter() {
         return meter;
+    }
+
+    private Prover sharingLaws(Settings settings, LongConsumer spent, AttemptTrace trace) {
+        synchronized (provers) {
+            if (forLaws == null) {
+                forLaws = cancelledWithAll(new Prover(Settings.USUAL, meter::spend, attempts));
+            }
+            return new Prover(settings, spent, trace, Optional.of(forLaws));
+        }
     }
 
     private Prover cancelledWithAll(Prover prover) {

@@ -40,8 +40,11 @@ public record ProofEvidence(List<Script> parts, List<ClauseDerivation> derivatio
         List<ClauseDerivation> derivations = new ArrayList<>();
         for (Certificate.Step step : certificate.steps()) {
             if (step.refutation().isPresent()) {
-                ProofEvidence ofInstances =
-                        ofInstances(prover, step, step.refutation().get(), change);
+                ProofEvidence ofInstances;
+                // the proof of a law of quorums is a part of many certificates
+                synchronized (step.refutation().get().search()) {
+                    ofInstances = ofInstances(prover, step, step.refutation().get(), change);
+                }
                 parts.addAll(ofInstances.parts());
                 derivations.addAll(ofInstances.derivations());
                 continue;

@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ public final class ProofSearch {
     private final Settings settings;
     private final GuidedSolver guided;
     private final FiniteSolver finite;
+    private final QuorumLaws laws;
     private final LongConsumer spent;
     private final AttemptTrace attempts;
 
@@ -98,7 +100,13 @@ public final class ProofSearch {
 
     /** @param spent is told the units of each check */
     ProofSearch(
-            Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent, AttemptTrace attempts) {
+            Settings settings,
+            GuidedSolver guided,
+            FiniteSolver finite,
+            QuorumLaws laws,
+            LongConsumer spent,
+            AttemptTrace attempts) {
+        this.laws = laws;
         this.attempts = attempts;
         this.settings = settings;
         this.guided = guided;
@@ -115,9 +123,39 @@ public final class ProofSearch {
         if (strategy.premises() == ProofStrategy.Premises.ALL_IF_STUCK && isExhausted()) {
             return false;
         }
+        if (!strategy.premises().namesQuorums()) {
+            return provesAsPosed(sequent, strategy);
+        }
+        try {
+            return AbstractedSequent.of(sequent, strategy.premises(), laws)
+                    .filter(it -> provesByLaws(it, strategy))
+                    .isPresent();
+        } catch (ArithmeticException e) {
+            // a constant has left the range of long; the other strategies say so if it matters
+            return false;
+        }
+    }
+
+    /** A failure says nothing of the sequent itself, so neither people nor the next strategy are told of it. */
+    private boolean provesByLaws(AbstractedSequent posed, ProofStrategy strategy) {
+        Failure lastBefore = last;
+        Failure exhaustedBefore = exhausted;
+        boolean wereModelsExhausted = areModelsExhausted;
+        if (provesAsPosed(posed.sequent(), strategy)) {
+            posed.proofsOfLaws().forEach(step -> finders.put(step, strategy));
+            steps = Stream.concat(steps.stream(), posed.proofsOfLaws().stream()).toList();
+            return true;
+        }
+        last = lastBefore;
+        exhausted = exhaustedBefore;
+        areModelsExhausted = wereModelsExhausted;
+        return false;
+    }
+
+    private boolean provesAsPosed(Sequent sequent, ProofStrategy strategy) {
         for (Settings.Attempt attempt : settings.attemptsOf(strategy.tier())) {
             Run run = new Run(attempt, strategy);
-            Sequent flat = plain.computeIfAbsent(sequent, ProofSearch::flattened);
+            Sequent flat = plain.computeIfAbsent(strategy.form().beforeFlattening(sequent), ProofSearch::flattened);
 
             if (run.proves(flat)) {
                 steps = run.steps;

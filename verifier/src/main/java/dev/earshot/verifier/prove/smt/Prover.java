@@ -50,6 +50,7 @@ public final class Prover {
     private final FiniteSolver finite;
     private final AttemptTrace attempts;
     private final ModelSearch models;
+    private final QuorumLaws laws;
     private volatile Runnable beforeLong = () -> {};
 
     /**
@@ -68,6 +69,13 @@ public final class Prover {
      */
     @SuppressWarnings("exports")
     public Prover(Settings settings, LongConsumer meter, AttemptTrace attempts) {
+        this(settings, meter, attempts, Optional.empty());
+    }
+
+    /** The same, which leaves the laws of quorums to another prover, so that all who share it prove each law once. */
+    @SuppressWarnings("exports")
+    public Prover(Settings settings, LongConsumer meter, AttemptTrace attempts, Optional<Prover> forLaws) {
+        this.laws = forLaws.map(it -> it.laws).orElseGet(() -> new QuorumLaws(this::proofOfLaw));
         this.settings = settings;
         this.z3 = new Z3(meter);
         this.guided = new GuidedSolver(z3);
@@ -283,7 +291,13 @@ public final class Prover {
     }
 
     ProofSearch newSearch(LongConsumer spent) {
-        return new ProofSearch(settings, guided, finite, spent, attempts);
+        return new ProofSearch(settings, guided, finite, laws, spent, attempts);
+    }
+
+    private Optional<Certificate> proofOfLaw(Sequent theorem, List<ProofStrategy> table) {
+        return briefly(theorem, table) instanceof Outcome.Proved proved
+                ? Optional.of(proved.certificate())
+                : Optional.empty();
     }
 
     private Sequent needed(SmallGroups small, Relevance relevance, int largest) {
@@ -333,9 +347,23 @@ public final class Prover {
      * with any patience. The outcome is never {@link Outcome.Refuted}.
      */
     public Outcome glance(Sequent sequent) {
-        // settings without the tier of the first strategies ask for others
-        boolean hasFirst = settings.attempts().stream().anyMatch(it -> it.tier() == Tier.NARROW);
-        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, hasFirst ? Stage.FIRST : Stage.SHORT));
+        return fromAllPremises(sequent, strategies(ProofStrategy.TABLE, sequent, stageOfGlance()));
+    }
+
+    /** Settings without the tier of the first strategies ask for others. */
+    private Stage stageOfGlance() {
+        return settings.attempts().stream().anyMatch(it -> it.tier() == Tier.NARROW) ? Stage.FIRST : Stage.SHORT;
+    }
+
+    /**
+     * As {@link #proveForAll} or {@link #glance}, without the laws of quorums. It is for the paths through a quorum's test,
+     * each of which would be a system with laws of its own.
+     */
+    public Outcome proveAsWritten(Sequent sequent, boolean isThorough) {
+        List<ProofStrategy> table = ProofStrategy.TABLE.stream()
+                .filter(it -> !it.premises().namesQuorums())
+                .toList();
+        return fromAllPremises(sequent, strategies(table, sequent, isThorough ? Stage.LAST : stageOfGlance()));
     }
 
     private Outcome fromAllPremises(Sequent sequent, List<ProofStrategy> strategies) {

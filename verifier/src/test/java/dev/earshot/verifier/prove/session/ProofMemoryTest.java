@@ -56,7 +56,7 @@ class ProofMemoryTest {
     }
 
     private Outcome tried(Sequent sequent) {
-        return memory.briefly(new Prover(Settings.USUAL), sequent, ProofStrategy.TABLE.subList(0, 3));
+        return memory.briefly(new Prover(Settings.USUAL), sequent, ProofStrategy.TABLE.subList(0, 4));
     }
 
     @Test

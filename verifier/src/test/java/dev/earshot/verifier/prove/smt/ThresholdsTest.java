@@ -19,6 +19,7 @@ import dev.earshot.verifier.prove.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,13 @@ class ThresholdsTest {
     private boolean proves(Tier tier, Sequent sequent) {
         Effort effort = new Effort(UNITS, 10 * UNITS);
         Settings settings = new Settings(List.of(new Settings.Attempt(tier, effort, 0)), effort, 1, 1, 1);
-        return new ProofSearch(settings, guided, new FiniteSolver(z3), units -> {}, AttemptTrace.none())
+        return new ProofSearch(
+                        settings,
+                        guided,
+                        new FiniteSolver(z3),
+                        new QuorumLaws((law, table) -> Optional.empty()),
+                        units -> {},
+                        AttemptTrace.none())
                 .proves(
                         sequent,
                         new ProofStrategy(

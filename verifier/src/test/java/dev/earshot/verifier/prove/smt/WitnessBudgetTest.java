@@ -22,6 +22,7 @@ import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The tests of witnesses on small groups have a budget. */
@@ -51,7 +52,13 @@ class WitnessBudgetTest {
         Settings.Attempt attempt = new Settings.Attempt(Tier.LEAN, new Effort(1_000, perSequent), 0);
         Settings settings = new Settings(List.of(attempt), Effort.USUAL, 1, 1, 1);
         List<Long> efforts = new ArrayList<>();
-        new ProofSearch(settings, new GuidedSolver(z3), new FiniteSolver(z3), efforts::add, AttemptTrace.none())
+        new ProofSearch(
+                        settings,
+                        new GuidedSolver(z3),
+                        new FiniteSolver(z3),
+                        new QuorumLaws((law, table) -> Optional.empty()),
+                        efforts::add,
+                        AttemptTrace.none())
                 .proves(
                         withWrongWitnesses(),
                         new ProofStrategy(

@@ -12,6 +12,7 @@ import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.prove.reduction.Tier;
 import dev.earshot.verifier.prove.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.prove.reduction.encoding.EncodingFeature;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,7 @@ public record ProofStrategy(
         int tenths) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<ProofStrategy> TABLE = List.of(
+            byModels("first/laws", Stage.FIRST, 6).byLaws(Premises.LAWS_OF_WHOLES),
             new ProofStrategy("first/senders", Stage.FIRST, SENDERS, Premises.ALL, CaseSplitting.SPLIT)
                     .onlyFor(StrategyApplicability.SEVERAL_ROUNDS_WITH_LIARS),
             byModels("first/models", Stage.FIRST, 6).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
@@ -43,6 +45,10 @@ public record ProofStrategy(
                     .with(EncodingFeature.LARGE_SETS),
             new ProofStrategy("first/narrow", Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, CaseSplitting.SPLIT),
             byModels("short/models", Stage.SHORT, 3),
+            byModels("short/laws-of-parts", Stage.SHORT, 10).byLaws(Premises.LAWS_OF_PARTS),
+            byModels("short/candidates", Stage.SHORT, 3)
+                    .in(SequentPreprocessing.CANDIDATES)
+                    .onlyFor(StrategyApplicability.GOAL_OF_POSITIONS),
             byModels("short/models-of-phase", Stage.SHORT, 10).onlyFor(StrategyApplicability.SEVERAL_ROUNDS),
             new ProofStrategy("short/quorums-normal", Stage.SHORT, QUORUMS, Premises.ALL, CaseSplitting.SPLIT)
                     .normalised()
@@ -70,6 +76,20 @@ public record ProofStrategy(
             .map(it -> it.stage.isShort() ? it : it.from(Premises.ALL).taking(4))
             .toList();
 
+    /** The strategies that prove the laws of quorums. What models leave open is mostly the size of a subgroup. */
+    public static final List<ProofStrategy> FOR_LAWS = TABLE.stream()
+            .filter(it -> it.stage.isShort() && !it.premises.namesQuorums())
+            .sorted(Comparator.comparing((ProofStrategy it) -> !it.encoding.has(EncodingFeature.BY_MODELS))
+                    .thenComparing(it -> !it.encoding.has(EncodingFeature.PROGRESSIONS)))
+            .toList();
+
+    /** The strategy that proves a law of quorums by counting alone. */
+    public static final List<ProofStrategy> BY_COUNTING = List.of(byModels("short/models", Stage.SHORT, 3));
+
+    /** The strategy that proves a law of quorums from those of their parts. */
+    public static final List<ProofStrategy> BY_PARTS =
+            TABLE.stream().filter(it -> it.premises == Premises.LAWS_OF_PARTS).toList();
+
     /** Goes on with a search by models that its budget has ended, once small groups have no counterexample. */
     public static final ProofStrategy MODELS_CONTINUED = byModels("short/models-continued", Stage.SHORT, 20);
 
@@ -91,7 +111,7 @@ public record ProofStrategy(
      */
     public static List<ProofStrategy> opening(List<ProofStrategy> strategies) {
         Optional<ProofStrategy> byModels = strategies.stream()
-                .filter(it -> it.encoding.has(EncodingFeature.BY_MODELS))
+                .filter(it -> it.encoding.has(EncodingFeature.BY_MODELS) && !it.premises.namesQuorums())
                 .findFirst();
         return strategies.stream()
                 .filter(it -> it.stage == Stage.FIRST || byModels.equals(Optional.of(it)))
@@ -147,6 +167,10 @@ public record ProofStrategy(
         return new ProofStrategy(name, stage, tier, encoding, other, cases, form, scope, tenths);
     }
 
+    private ProofStrategy byLaws(Premises laws) {
+        return from(laws).onlyFor(StrategyApplicability.QUORUM_SYSTEMS);
+    }
+
     private ProofStrategy taking(int other) {
         return new ProofStrategy(name, stage, tier, encoding, premises, cases, form, scope, other);
     }
@@ -192,7 +216,18 @@ public record ProofStrategy(
          * Those without which a small group has a counterexample, so that a needless invariant cannot distract the solver.
          * Then all, if it runs out of instances: only larger groups may need the others.
          */
-        NEEDED_OR_ALL
+        NEEDED_OR_ALL,
+
+        /** All, with a name for each part of a quorum's test, and the laws that are proved of these parts. */
+        LAWS_OF_PARTS,
+
+        /** The same, with the laws of the whole tests in place of those. */
+        LAWS_OF_WHOLES;
+
+        /** Whether the tests of quorums are replaced by names. */
+        public boolean namesQuorums() {
+            return this == LAWS_OF_PARTS || this == LAWS_OF_WHOLES;
+        }
     }
 
     /** Who distinguishes the cases of a hypothesis that is a disjunction with quantifiers. */

@@ -12,6 +12,7 @@ import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Symbol;
 import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.prove.reduction.lemmas.DoubleCountedRelation;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,12 @@ public enum StrategyApplicability {
     COUNTS,
     /** Those that count by positions. */
     POSITIONS,
+    /** Those that may test a set by the positions of its members. */
+    QUORUM_SYSTEMS,
+
+    /** Those whose goal reads positions, and otherwise only n and the parameters. */
+    GOAL_OF_POSITIONS,
+
     /** Those that count the rows of a relation between processes. */
     RELATIONS;
 
@@ -41,6 +48,11 @@ public enum StrategyApplicability {
             case SEVERAL_ROUNDS_WITH_LIARS -> rounds(sequent) > 1 && hasAlteredMessages(sequent);
             case COUNTS -> hasCount(sequent, any -> true);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
+            case QUORUM_SYSTEMS ->
+                formulas(sequent).anyMatch(it -> Rewriting.contains(it, StrategyApplicability::namesPosition));
+            case GOAL_OF_POSITIONS ->
+                QuorumSystem.isFixed(sequent.goal().formula())
+                        && Rewriting.contains(sequent.goal().formula(), StrategyApplicability::namesPosition);
             case RELATIONS ->
                 !DoubleCountedRelation.in(formulas(sequent).toList()).isEmpty();
         };
@@ -68,6 +80,13 @@ public enum StrategyApplicability {
     private static boolean hasAlteredMessages(Sequent sequent) {
         return sequent.functions().stream()
                 .anyMatch(it -> it.role() == Role.ENVIRONMENT && it.parameters().equals(List.of(Sort.PID, Sort.PID)));
+    }
+
+    /** The turn of a coordinator names none, since it reads the phase. */
+    private static boolean namesPosition(Term term) {
+        return term instanceof Apply it
+                && (it.is(Function.POSITION) || it.is(Function.IN_TURN))
+                && QuorumSystem.isFixed(it);
     }
 
     private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {
