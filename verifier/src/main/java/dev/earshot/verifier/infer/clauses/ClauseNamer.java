@@ -10,6 +10,9 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.quorums.CanonicalForm;
+import dev.earshot.verifier.logic.quorums.ProcessSet;
+import dev.earshot.verifier.logic.quorums.WholeTests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -197,10 +200,30 @@ public final class ClauseNamer {
                 .filter(bind -> bind.is(Binder.COUNT) || bind.equals(term))
                 .flatMap(bind -> bind.is(Binder.COUNT)
                         ? amount(term, bind).map(it -> it + " have " + member(bind))
-                        : Optional.of((bind.is(Binder.EXISTS) ? "some process has " : "all have ") + member(bind)));
+                        : Optional.of((bind.is(Binder.EXISTS) ? "some process has " : "all have ") + member(bind)))
+                .or(() -> setOfQuorum(term)
+                        .map(set -> Terms.count(CandidateClause.R, set.has(CandidateClause.R)))
+                        .flatMap(ClauseNamer::quantified)
+                        .map(count -> "a quorum has " + member(count)));
+    }
+
+    /** The set of which the term says nothing but that it is a quorum of a system with positions. */
+    private static Optional<ProcessSet> setOfQuorum(Term term) {
+        CanonicalForm canonical = new CanonicalForm();
+        return WholeTests.ofGuard(term).entrySet().stream()
+                .filter(it -> it.getValue().readsPositions()
+                        && canonical.of(it.getValue().holds(it.getKey())).equals(canonical.of(term)))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     private String member(Bind bind) {
+        if (bind.body() instanceof Bind others
+                && others.is(Binder.FOR_ALL)
+                && others.variables().size() == 1
+                && others.variable().sort() == Sort.PID) {
+            return comparedWith(others, bind.variable());
+        }
         // a quantifier over no entries says nothing of the parts that it reads
         List<Term> guards = parts.guard(Terms.and(bind.body().operands(Operator.AND).stream()
                         .filter(it -> !(Terms.not(it) instanceof Bind))
@@ -211,6 +234,22 @@ public final class ClauseNamer {
                 .toList());
         String counted = text(bind.variable(), bind.variables());
         return text(member, bind.variables()).replaceAll("(?<![.\\w])" + Pattern.quote(counted) + "\\.", "");
+    }
+
+    /** What a member has in relation to other processes, as in "s.ts < ts for each s with s.x != q.decision". */
+    private String comparedWith(Bind others, Var member) {
+        List<Var> scope = List.of(member, others.variable());
+        List<Term> relations = new ArrayList<>();
+        StringJoiner which = new StringJoiner(" and ", " with ", "").setEmptyValue("");
+        for (Term disjunct : others.body().operands(Operator.OR)) {
+            if (disjunct.free().contains(member)) {
+                relations.add(disjunct);
+            } else {
+                which.add(text(Terms.not(disjunct), scope));
+            }
+        }
+        return (text(Terms.or(relations), scope) + " for each " + text(others.variable(), scope) + which)
+                .replaceAll("(?<![.\\w])" + Pattern.quote(text(member, scope)) + "\\.", "");
     }
 
     private String text(Term term, List<Var> counted) {

@@ -192,6 +192,48 @@ sealed interface Count {
     }
 
     /**
+     * A quorum locks what q holds: each of its members is later than every process that disagrees. This is the lock that
+     * the template of LastVoting states. It says the same as "a quorum is later than p" for each p that disagrees, but
+     * gives one quorum for all of them, so that a proof need not find the latest such p.
+     *
+     * @param agrees a literal in which each process takes the place of p
+     */
+    record Lock(int threshold, int range, int later, int agrees) implements Count {
+        private static final Var S = Var.fresh("s", Sort.PID);
+
+        @Override
+        public int holders(LiteralValuation view) {
+            int holders = -1;
+            for (int q = 0; q < view.peers.size(); q++) {
+                int members = range == Quorum.NONE ? view.everyone() : view.masks[range];
+                for (LiteralValuation peer : view.peers) {
+                    members &= (peer.masks[agrees] >> q & 1) == 0 ? peer.masks[later] : -1;
+                }
+                holders &= view.reaches(threshold, members) ? -1 : ~(1 << q);
+            }
+            return holders;
+        }
+
+        @Override
+        public Term term(ClauseGrammar grammar, List<Term> disjuncts) {
+            Term yields =
+                    Terms.or(ofR(grammar, later), grammar.literals.get(agrees).term());
+            Term all = Terms.forAll(S, CandidateClause.unless(disjuncts, Rewriting.substitute(yields, P, S)));
+            return reached(grammar, threshold, range == Quorum.NONE ? all : Terms.and(ofR(grammar, range), all));
+        }
+
+        @Override
+        public double cost(ClauseGrammar grammar) {
+            return grammar.literals.get(later).cost() + 0.5;
+        }
+
+        @Override
+        public IntStream literals() {
+            return IntStream.of(range, later, agrees).filter(it -> it != Quorum.NONE);
+        }
+    }
+
+    /**
      * For some key, a quorum locks a vote: its members have voted, and every vote as recent as theirs agrees.
      *
      * @param older that the vote of q is older than that of p, or that there is none

@@ -4,7 +4,6 @@ import static dev.earshot.verifier.infer.roles.CountingTerms.isConstant;
 
 import dev.earshot.verifier.infer.groups.Thresholds;
 import dev.earshot.verifier.infer.roles.CountingTerms;
-import dev.earshot.verifier.infer.roles.GuardQuorums;
 import dev.earshot.verifier.infer.roles.ProcessNumberings;
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Function;
@@ -18,6 +17,9 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.logic.quorums.QuorumGuard;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
+import dev.earshot.verifier.logic.quorums.WholeTests;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.Layout;
 import dev.earshot.verifier.logic.transition.RoundRelation;
@@ -33,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -103,9 +106,11 @@ public final class PredicateMiner {
         List<Term> formulas = new ArrayList<>(List.of(premises.initialState().formula()));
         premises.given().forEach(given -> formulas.add(given.formula()));
         system.rounds().forEach(round -> formulas.add(round.formula()));
-        Stream.concat(system.assumptions().stream(), system.claims().stream())
+        List<Term> stated = Stream.concat(system.assumptions().stream(), system.claims().stream())
                 .filter(claim -> claim.kind() != GuidedClaim.Kind.REACHABLE)
-                .forEach(claim -> claim.at().forEach(at -> formulas.add(at.formula())));
+                .flatMap(claim -> claim.at().stream().map(GuidedClaim.At::formula))
+                .toList();
+        formulas.addAll(stated);
         for (RoundRelation round : system.rounds()) {
             for (MailboxOperator operator : round.operators()) {
                 formulas.add(operator.member());
@@ -126,11 +131,13 @@ public final class PredicateMiner {
                 .forEach(it -> neverSet.add(it.function()));
         constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, ClauseGrammar.P), value)));
         system.rounds().forEach(round -> round.updates().forEach(this::noticeGuard));
+        stated.forEach(it -> noticeSystems(WholeTests.of(withConstants(it)), it));
         formulas.forEach(formula -> Rewriting.visit(withConstants(formula), this::notice));
         system.rounds().stream()
                 .flatMap(round -> round.defined().stream())
                 .filter(operation -> !operation.isInRange())
                 .forEach(operation -> Rewriting.visit(operation.condition(), this::noticeLimit));
+        QuorumGuard.in(system).forEach(it -> Rewriting.visit(it.system().test(), this::forgetSubgroup));
         numberings.addAll(ProcessNumberings.in(formulas));
         if (system.speaksOf(Vocabulary.ALIVE)) {
             Var process = Var.fresh("s", Sort.PID);
@@ -177,13 +184,24 @@ public final class PredicateMiner {
         return Rewriting.replace(term, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at)));
     }
 
-    /** A guard that is one comparison is noticed as that. So are the conjuncts of one, each of which gives a lemma of its own. */
     private void noticeGuard(Layout.Update update) {
-        GuardQuorums.of(new Layout.Update(update.function(), update.arguments(), withConstants(update.value())), counts)
-                .stream()
-                .flatMap(quorum -> quorum.operands(Operator.AND).stream())
-                .filter(it -> it instanceof Apply test && !isComparison(test) && !isConstant(test))
-                .forEach(quorum -> addThreshold(quorum, Rewriting.functions(update.value())));
+        Term value = withConstants(update.value());
+        noticeSystems(QuorumGuard.systems(new Layout.Update(update.function(), update.arguments(), value)), value);
+    }
+
+    private void noticeSystems(Set<QuorumSystem> systems, Term source) {
+        Thresholds.of(systems).forEach(it -> addThreshold(it, Rewriting.functions(source)));
+    }
+
+    /** The sites of a quorum system belong to its threshold. As literals they would give a variant of each lock for each site. */
+    private void forgetSubgroup(Term part) {
+        if (part instanceof Apply test && isComparison(test) && !test.free().isEmpty() && QuorumSystem.isFixed(test)) {
+            Set<String> keys = Stream.of(test, Terms.not(test))
+                    .flatMap(it -> instances(it).stream())
+                    .map(CandidateClause::key)
+                    .collect(Collectors.toSet());
+            tests.removeIf(it -> keys.contains(CandidateClause.key(it)));
+        }
     }
 
     private void noticeTurn(Term number) {

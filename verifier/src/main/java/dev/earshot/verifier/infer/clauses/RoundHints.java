@@ -406,11 +406,24 @@ final class RoundHints {
         return thresholdsByMember.computeIfAbsent(member, this::orderedThresholds);
     }
 
-    private List<Integer> orderedThresholds(Test member) {
+    /** Those of them whose guards read the tested fields; all, if none does. */
+    List<Integer> thresholdsOn(Test member) {
+        List<Integer> own = thresholds(member).stream()
+                .filter(it -> grammar.landmarks.ofSenders.getOrDefault(grammar.thresholds.get(it), Set.of()).stream()
+                        .anyMatch(testedBy(member)))
+                .toList();
+        return own.isEmpty() ? thresholds(member) : own;
+    }
+
+    private Predicate<Function> testedBy(Test member) {
         Set<Function> tested = Rewriting.functions(member.term());
-        Predicate<Function> isTested = it -> holdsValues(it)
+        return it -> holdsValues(it)
                 ? tested.stream().anyMatch(this::holdsValues)
                 : it.role() == Role.STATE && tested.contains(it);
+    }
+
+    private List<Integer> orderedThresholds(Test member) {
+        Predicate<Function> isTested = testedBy(member);
         return grammar.landmarks.ofSenders.entrySet().stream()
                 .sorted(Comparator.comparing(
                         guard -> leastInLargeGroup.computeIfAbsent(guard.getKey(), RoundHints::leastInLargeGroup)))
@@ -421,10 +434,13 @@ final class RoundHints {
 
     /** A guard with a threshold says that so many senders, or honest senders, passed the test. */
     List<Count> quorums(ConjectureList list, Test member) {
-        // where the liars are known, a count that includes them says too little, and only a large group shows that
-        List<Test> among = grammar.landmarks.hasLiars && ranges.size() > 1 ? ranges.subList(1, ranges.size()) : ranges;
         return thresholds(member).stream()
-                .flatMap(threshold -> among.stream().map(range -> list.quorum(threshold, range, member)))
+                .flatMap(threshold -> quorumRanges().stream().map(range -> list.quorum(threshold, range, member)))
                 .toList();
+    }
+
+    /** Where the liars are known, a count that includes them says too little, and only a large group shows that. */
+    List<Test> quorumRanges() {
+        return grammar.landmarks.hasLiars && ranges.size() > 1 ? ranges.subList(1, ranges.size()) : ranges;
     }
 }

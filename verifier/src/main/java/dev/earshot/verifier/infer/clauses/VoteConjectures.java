@@ -69,11 +69,14 @@ final class VoteConjectures {
         Test later = later(ballot);
         List<Test> differs =
                 List.of(condition.ofQ(), inUse(chosen), Test.same(chosen, value).not());
+        List<Test> settled = List.of(condition.ofQ(), Test.present(value).ofQ());
         if (!hints.isPlurality(chosen)) {
             // else it fails at a tie of ballots, which no small group shows if its quorums take all processes
             quorums(differs, later);
+            if (chosen.keys().isEmpty() && !chosen.isKey() && !ballot.isKey()) {
+                oneQuorum(settled, Test.same(chosen, value), later);
+            }
         }
-        List<Test> settled = List.of(condition.ofQ(), Test.present(value).ofQ());
         list.begin(ConjectureFamily.LOCKS_WITHOUT_VALUE);
         // a sender without a value has a ballot too, which must not win either
         for (Term exists : parts.guard(chosen.term()).operands(Operator.AND)) {
@@ -107,6 +110,16 @@ final class VoteConjectures {
                 List<Integer> has = List.of(list.surely(Test.same(offer.value(), value)));
                 hints.quorums(list, Test.below(offer.ballot(), ballot))
                         .forEach(quorum -> list.add(with(settled, offer.isMade()), has, List.of(quorum)));
+            }
+        }
+    }
+
+    /** The lock with one quorum for all that disagree. It is cheaper, so the other form serves keys and exceptions. */
+    private void oneQuorum(List<Test> premises, Test agrees, Test later) {
+        for (int threshold : hints.thresholdsOn(later)) {
+            for (Test range : hints.quorumRanges()) {
+                int among = range.equals(Test.ALWAYS) ? Count.Quorum.NONE : list.surely(range);
+                list.implies(premises, new Count.Lock(threshold, among, list.surely(later), list.ifPresent(agrees)));
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -28,7 +29,7 @@ public final class QuorumTable {
         this.reached = new boolean[thresholds.size() << n];
         SmallGroup group = SmallGroup.in(state);
         List<Term> tests = thresholds.stream()
-                .map(it -> group.weighed(Thresholds.reachedBy(it, R, Terms.apply(Thresholds.MEMBER, R))))
+                .map(it -> group.weighed(Thresholds.reachedBy(it, R, Terms.apply(QuorumSystem.MEMBER, R))))
                 .toList();
         for (int set = 0; set < 1 << n; set++) {
             Structure members = withMembers(state, set);
@@ -42,7 +43,7 @@ public final class QuorumTable {
     private static Structure withMembers(Structure state, int set) {
         return state.toBuilder()
                 .computed(
-                        Thresholds.MEMBER,
+                        QuorumSystem.MEMBER,
                         at -> new Value.Truth(((set >> ((Value.Process) at.get(0)).index()) & 1) != 0))
                 .build();
     }

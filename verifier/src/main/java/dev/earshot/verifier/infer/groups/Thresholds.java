@@ -2,19 +2,21 @@ package dev.earshot.verifier.infer.groups;
 
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Bind;
-import dev.earshot.verifier.logic.formula.Function;
-import dev.earshot.verifier.logic.formula.Literal;
+import dev.earshot.verifier.logic.formula.Binder;
+import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
-import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.quorums.ProcessSet;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A threshold is a formula which says that a set of processes is large. Most speak of its size, as {@code n < 2 * COUNT}
- * does. Others count its members in subgroups or ask for a certain member, and join such tests by "and" and "or".
+ * does. Others are the tests of {@linkplain QuorumSystem quorum systems}.
  */
 public final class Thresholds {
     /** Stands for the size of the set. */
@@ -23,42 +25,51 @@ public final class Thresholds {
     public static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
     public static final Term ALL = Terms.le(Terms.n(), COUNT);
 
-    /** Stands for membership in the set. */
-    static final Function MEMBER = Function.of("member", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
-
     private Thresholds() {}
 
-    /** Stands for the number of the members of the set that pass a test. */
-    public static Term countWhere(Var process, Term test) {
-        return Terms.count(process, Terms.and(Terms.apply(MEMBER, process), test));
+    /**
+     * The thresholds of these quorum systems, except comparisons of a size. The conjuncts of a system are
+     * thresholds of their own, each of which gives a lemma.
+     */
+    public static List<Term> of(Set<QuorumSystem> systems) {
+        return systems.stream()
+                .flatMap(whole -> whole.test().operands(Operator.AND).stream())
+                .filter(it -> !QuorumSystem.isFixed(it))
+                .filter(it -> new QuorumSystem(it).readsPositions()
+                        || it.operands(Operator.OR).size() > 1)
+                .map(Thresholds::withSizes)
+                .toList();
     }
 
-    /** Stands for the test that a certain process is in the set. */
-    public static Term includes(Term process) {
-        return Terms.apply(MEMBER, process);
+    private static Term withSizes(Term term) {
+        if (term instanceof Apply apply && apply.symbol() instanceof Operator) {
+            return Terms.rebuild(
+                    apply.symbol(),
+                    apply.arguments().stream().map(Thresholds::withSizes).toList());
+        }
+        return term instanceof Bind count
+                        && count.is(Binder.COUNT)
+                        && count.body().equals(Terms.apply(QuorumSystem.MEMBER, count.variable()))
+                ? COUNT
+                : term;
     }
 
-    /** That the processes with a property reach the threshold. */
+    /** That the processes with a property reach the threshold. Its counts bind the given variable. */
     public static Term reachedBy(Term threshold, Var process, Term member) {
-        if (threshold.equals(COUNT)) {
-            return Terms.count(process, member);
+        ProcessSet set = new ProcessSet(process, member);
+        return Rewriting.substitute(withSet(threshold, set), COUNT, Terms.count(process, member));
+    }
+
+    private static Term withSet(Term threshold, ProcessSet set) {
+        if (threshold instanceof Apply apply && apply.symbol() instanceof Operator) {
+            return Terms.rebuild(
+                    apply.symbol(),
+                    apply.arguments().stream().map(it -> withSet(it, set)).toList());
         }
-        if (threshold instanceof Apply test && test.is(MEMBER)) {
-            return Rewriting.substitute(member, process, test.argument(0));
-        }
-        if (threshold instanceof Bind count) {
-            Term inSubgroup = Rewriting.replace(
-                    Rewriting.instantiate(count, List.of(process)),
-                    (function, at) -> function.equals(MEMBER) ? Literal.TRUE : Terms.apply(function, at));
-            return Terms.count(process, Terms.and(inSubgroup, member));
-        }
-        return threshold instanceof Apply apply
-                ? Terms.rebuild(
-                        apply.symbol(),
-                        apply.arguments().stream()
-                                .map(it -> reachedBy(it, process, member))
-                                .toList())
-                : threshold;
+        Term reached = QuorumSystem.substituted(threshold, set);
+        return reached instanceof Bind count && count.is(Binder.COUNT)
+                ? Terms.count(set.element(), Rewriting.instantiate(count, List.of(set.element())))
+                : reached;
     }
 
     /** That a set of this size reaches a threshold which speaks of nothing but its size. */

@@ -10,8 +10,8 @@ import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
-import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.walk.ConditionalBranches;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tense;
@@ -19,15 +19,12 @@ import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the numbers that count processes from those that do not, such as ballots, so that only the first have thresholds. */
 public final class CountingTerms {
     /** A sum of several conditionals is taken apart into at most so many cases. */
     private static final int MOST_CASES = 16;
-
-    private static final Var MEMBER = Var.fresh("r", Sort.PID);
 
     /** The fields and mailbox operations that may hold a count. */
     private final Set<Function> holders = new HashSet<>();
@@ -69,30 +66,10 @@ public final class CountingTerms {
                 || (number instanceof Apply apply && apply.symbol() instanceof Function it && holders.contains(it));
     }
 
-    /** Whether the term reads only the ring, n and the parameters. */
-    static boolean isFixed(Term term) {
-        return Rewriting.functions(term).stream()
-                .allMatch(read ->
-                        read.role() == Role.RING || (read.role() == Role.PARAMETER && !read.equals(Vocabulary.PHASE)));
-    }
-
-    private static boolean isOfPosition(Term test) {
-        return test.free().equals(Set.of(MEMBER)) && isFixed(test);
-    }
-
-    /** What a count asks of a process besides its position. Counts that agree in this are of one set. */
-    static Set<Term> membership(Bind count) {
-        return Rewriting.instantiate(count, List.of(MEMBER)).operands(Operator.AND).stream()
-                .filter(it -> !isOfPosition(it))
-                .collect(Collectors.toSet());
-    }
-
-    /** The placeholder for a count, with the tests that it makes of the position. */
-    private static Term inSubgroup(Bind count) {
-        List<Term> tests = Rewriting.instantiate(count, List.of(MEMBER)).operands(Operator.AND).stream()
-                .filter(CountingTerms::isOfPosition)
-                .toList();
-        return tests.isEmpty() ? Thresholds.COUNT : Thresholds.countWhere(MEMBER, Terms.and(tests));
+    /** Whether it counts in a subgroup, so that it belongs to a {@link QuorumSystem}. */
+    private static boolean isInSubgroup(Bind count) {
+        return count.body().operands(Operator.AND).stream()
+                .anyMatch(it -> it.free().equals(Set.of(count.variable())) && QuorumSystem.isFixed(it));
     }
 
     /**
@@ -104,7 +81,7 @@ public final class CountingTerms {
             return List.of(side);
         }
         if (isCount(side)) {
-            return List.of(side instanceof Bind count ? inSubgroup(count) : Thresholds.COUNT);
+            return side instanceof Bind count && isInSubgroup(count) ? List.of() : List.of(Thresholds.COUNT);
         }
         if (side instanceof Apply choice && choice.is(Operator.ITE)) {
             return limited(ConditionalBranches.outcomes(side).stream()

@@ -11,6 +11,7 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.prove.smt.IncrementalModelFinder;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Settings;
@@ -85,7 +86,11 @@ class SmallGroupTest {
 
     @Test
     void a_process_with_two_votes_makes_a_quorum_with_any_other() {
-        Term heavy = Thresholds.countWhere(P, Terms.eq(Terms.apply(Function.POSITION, P), Terms.integer(0)));
+        Term heavy = Terms.count(
+                P,
+                Terms.and(
+                        Terms.apply(QuorumSystem.MEMBER, P),
+                        Terms.eq(Terms.apply(Function.POSITION, P), Terms.integer(0))));
         Term threeVotes = Terms.le(Terms.integer(3), Terms.add(Thresholds.COUNT, heavy));
 
         QuorumTable table = new QuorumTable(List.of(threeVotes), Structure.of(3).build());

@@ -63,9 +63,9 @@ class QuorumFormsTest {
 
     @Tag("medium")
     @Test
-    void weighted_votes_give_a_lock_that_adds_two_counts() {
+    void weighted_votes_give_a_lock_with_their_quorum() {
         assertThat(lemmas(Protocol.of(WeightedVotes.class, Map.of("f", 1))))
-                .anyMatch(it -> it.contains("count(r -> r.position < p.f and r.ts > p.ts)"));
+                .contains("if p.decided, a quorum has ts > r.ts for each r with p.decision != r.x");
         assertUnproved(Protocol.of(WeightedVotes.OneVoteShort.class, Map.of("f", 1)));
     }
 
