@@ -26,6 +26,7 @@ import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.session.Memo;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.refute.DisjointQuorums;
 import dev.earshot.verifier.verdict.ReportNotes;
 import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.account.ClaimMessages;
@@ -176,6 +177,13 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
         }
         notes.addAll(SpecificationNotes.singleGoodRounds(
                 model.selected(), ResultVerdicts.claimsWith(claims, Verdict.Refuted.class::isInstance)));
+        if (claims.stream()
+                .anyMatch(it -> it.kind().equals("property") && !it.verdict().isGood())) {
+            boolean isRefuted = claims.stream().anyMatch(it -> it.verdict() instanceof Verdict.Refuted);
+            DisjointQuorums.in(model.system())
+                    .ifPresent(it ->
+                            notes.add(it.text() + (isRefuted ? "" : "; but no run is known in which both count")));
+        }
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
                 .filter(any -> setup.inference() != InferenceMode.OTHERS_GIVEN)
                 .ifPresent(notes::add);

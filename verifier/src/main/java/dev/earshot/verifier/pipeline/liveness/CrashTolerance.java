@@ -6,6 +6,8 @@ import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.quorums.QuorumGuard;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.logic.transition.GoodRoundChain;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +59,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
     static CrashTolerance of(
             RoundSystem system, GoodRoundChain chain, LiveSetRequirements demands, Predicate<LiveQuorum> suffices) {
         CrashTolerance bare =
-                demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands, suffices);
+                demands.others().isEmpty() ? ofQuorums(demands.quorums()) : ofConditions(demands, system, suffices);
         return new CrashTolerance(
                 bare.crashes,
                 bare.conditions,
@@ -85,16 +88,34 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
                 "tolerate crashes while " + joined(quorums.stream().map(LiveQuorum::live)) + " processes are live");
     }
 
-    private static CrashTolerance ofConditions(LiveSetRequirements demands, Predicate<LiveQuorum> suffices) {
+    private static CrashTolerance ofConditions(
+            LiveSetRequirements demands, RoundSystem system, Predicate<LiveQuorum> suffices) {
         // a program gets each formula; the sentence has words in its place
         Map<String, String> words = new LinkedHashMap<>();
-        demands.others().forEach(it -> words.putIfAbsent(text(it), inWords(it)));
+        List<QuorumGuard> guards = QuorumGuard.in(system);
+        Set<QuorumSystem> tests = guards.isEmpty() ? Set.of() : QuorumGuard.asWritten(system);
+        String quorum = "the live processes are a quorum"
+                + (guards.stream().map(QuorumGuard::system).distinct().count() > 1 ? " of each kind" : "");
+        demands.others()
+                .forEach(it -> words.putIfAbsent(
+                        text(it),
+                        inWords(it)
+                                .orElseGet(
+                                        () -> LiveProcessTerms.isQuorum(it.formula(), tests) ? quorum : byName(it))));
         demands.quorums().forEach(it -> words.putIfAbsent(text(it), text(it)));
         boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
                 || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
         Optional<String> bound = isNone
                 ? NONE
                 : BOUNDS.stream().filter(suffices).map(LiveQuorum::crashes).findFirst();
+        if (Set.copyOf(words.values()).equals(Set.of(quorum))) {
+            return new CrashTolerance(
+                    bound,
+                    List.copyOf(words.keySet()),
+                    "tolerate crashes while " + quorum
+                            + bound.map(it -> ", which they are after " + counted(it))
+                                    .orElse(""));
+        }
         String tolerated = isNone
                 ? "tolerate no crash in the worst case"
                 : bound.map(it -> "tolerate " + counted(it) + " in the worst case")
@@ -134,15 +155,13 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
         return LiveProcessTerms.isConstant(formula) ? text : text + moment(condition.source()) + condition.round();
     }
 
-    /** The text of a condition without a formula. */
-    private static String inWords(Condition condition) {
+    /** The text of a condition without a formula, if it is about certain processes. */
+    private static Optional<String> inWords(Condition condition) {
         Term formula = LiveProcessTerms.bySize(condition.formula());
         if (condition.isOfActors() || (formula instanceof Apply it && it.is(LiveProcessTerms.LIVE))) {
-            return text(condition);
+            return Optional.of(text(condition));
         }
-        return LiveProcessTerms.allButFirst(formula)
-                .map(first -> "all processes but the first " + first + " are live")
-                .orElseGet(() -> byName(condition));
+        return LiveProcessTerms.allButFirst(formula).map(first -> "all processes but the first " + first + " are live");
     }
 
     private static String byName(Condition condition) {

@@ -12,12 +12,15 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.quorums.CanonicalForm;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.obligation.ComposedPhase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Terms about the live processes: those that have not crashed, of which there is at least one. */
@@ -116,6 +119,12 @@ final class LiveProcessTerms {
                 && live.argument(0) instanceof Apply process
                 && (process.is(Vocabulary.COORDINATOR) || process.is(Function.IN_TURN))
                 && Terms.sub(process.argument(0), Vocabulary.phase()) instanceof Literal;
+    }
+
+    /** Whether the formula says just that the live processes pass one of these tests, or a conjunct of one. */
+    static boolean isQuorum(Term formula, Set<QuorumSystem> tests) {
+        Term test = new CanonicalForm().of(Rewriting.rename(byCount(formula), Map.of(LIVE, QuorumSystem.MEMBER)));
+        return tests.stream().anyMatch(it -> it.test().operands(Operator.AND).containsAll(test.operands(Operator.AND)));
     }
 
     /** The k of a formula that says that all processes from position k on are live, if k is the same in every round. */

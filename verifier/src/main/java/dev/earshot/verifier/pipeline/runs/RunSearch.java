@@ -7,6 +7,9 @@ package dev.earshot.verifier.pipeline.runs;
 public enum RunSearch {
     /** Explores the good rounds of a termination, in the group of its counterexample to induction. */
     STALLED_TERMINATIONS,
+    /** Two phases in the smallest group in which a quorum system has disjoint quorums. */
+    DISJOINT_QUORUMS,
+
     /** Two phases among three blocks of any size: one phase decides a value, and the next overrules it. */
     THREE_BLOCKS,
     /** Four phases among the fewest processes: two leaders get half way, and two more disagree. */

@@ -22,6 +22,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
     final BoundedModelChecking<P> bounded;
     final RunSearchEngine sampling;
     final RunSearchEngine outages;
+    final RunSearchEngine disjointQuorums;
 
     private final Protocol<P> protocol;
     private final RoundSystem system;
@@ -44,6 +45,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
         this.sampling = new RandomSamplingEngine(protocol, findings, cancelled);
         this.outages = new OutageEngine(protocol, cancelled);
+        this.disjointQuorums = new DisjointQuorumEngine<>(system, instances, cancelled);
         this.lateStalls = new LateStallEngine<>(instances, cancelled);
     }
 

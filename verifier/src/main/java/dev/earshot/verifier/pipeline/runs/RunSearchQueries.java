@@ -67,6 +67,11 @@ final class RunSearchQueries {
         // each further claim makes a run harder to find, so the harder searches leave out the invariants
         switch (search) {
             case STALLED_TERMINATIONS -> system.terminations().forEach(chain -> stall(chain.name()));
+            case DISJOINT_QUORUMS ->
+                ask(
+                        search,
+                        engines.disjointQuorums,
+                        new RunSearchQuery(Goal.BREAK, properties(), Bounds.NONE, Budget.of(0)));
             case THREE_BLOCKS -> amongBlocks(search, withDefinedness(wanted()), 3, Restriction.NONE, limits.share(4));
             case FOUR_PHASES -> amongFew(search, wanted(), fewest, 4, limits.share(6));
             case BESIDE_COORDINATOR ->
@@ -100,7 +105,7 @@ final class RunSearchQueries {
         boolean examinesAll = !(infers && claims.isGoalRefuted());
         return switch (search) {
             case STALLED_TERMINATIONS -> !isRefuted;
-            case THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE, OUTAGES -> seeksFault;
+            case DISJOINT_QUORUMS, THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE, OUTAGES -> seeksFault;
             case BESIDE_COORDINATOR -> seeksFault && hasCoordinators();
             case SIX_PHASES, FOUR_BLOCKS, LATE_STALLS -> seeksFault && !isRefuted;
             case BRIEF_SAMPLE -> examinesAll && limits.affordsSampling();
