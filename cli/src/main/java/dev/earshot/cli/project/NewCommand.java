@@ -146,7 +146,8 @@ public final class NewCommand implements Command {
         return StarterAlgorithm.of(
                 entry,
                 new AlgorithmClassName(packageName, Objects.requireNonNullElse(className, "My" + entry.name())),
-                artifacts);
+                artifacts,
+                akka);
     }
 
     private String upgrade(ProjectFolder project, Console console) throws IOException {

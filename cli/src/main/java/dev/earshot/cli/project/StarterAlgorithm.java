@@ -43,16 +43,19 @@ record StarterAlgorithm(AlgorithmClassName names, Map<String, String> sources, O
      * A copy of an algorithm of the catalogue. A superclass from the catalogue is copied too, since its state is
      * package-private.
      *
+     * @param isDeployed whether the project has an application that runs the algorithm
      * @throws InputException if the name clashes with one that the code uses
      */
-    static StarterAlgorithm of(Entry entry, AlgorithmClassName names, BundledArtifacts artifacts) {
+    static StarterAlgorithm of(Entry entry, AlgorithmClassName names, BundledArtifacts artifacts, boolean isDeployed) {
         Map<String, JavaSourceRenamer> originals = new LinkedHashMap<>();
         Map<String, String> renamed = new LinkedHashMap<>();
         Class<?> type = entry.type();
         for (String name = names.className(); isOfCatalogue(type); name += "Base") {
-            String source = StarterClaims.in(type.getSimpleName(), artifacts.source(type));
-            originals.put(type.getSimpleName(), new JavaSourceRenamer(source));
-            renamed.put(type.getSimpleName(), name);
+            String algorithm = type.getSimpleName();
+            String source =
+                    StarterQuorum.in(algorithm, StarterClaims.in(algorithm, artifacts.source(type)), isDeployed);
+            originals.put(algorithm, new JavaSourceRenamer(source));
+            renamed.put(algorithm, name);
             type = type.getSuperclass();
         }
         String notice =
