@@ -145,7 +145,8 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.prove.reduction..",
                     "dev.earshot.verifier.prove.reduction.kernel",
-                    "dev.earshot.verifier.logic.formula..",
+                    "dev.earshot.verifier.logic.quorums",
+"dev.earshot.verifier.logic.formula..",
                     "dev.earshot.specs.api",
                     "java..",
                     "org.jspecify..");
@@ -168,7 +169,9 @@ class ArchitectureTest {
                     "dev.earshot.verifier.prove.reduction",
                     "dev.earshot.verifier.prove.reduction.derivation",
                     "dev.earshot.verifier.prove.reduction.kernel",
-                    "dev.earshot.verifier.logic.formula..",
+                    "dev.earshot.verifier.prove.reduction.systems",
+"dev.earshot.verifier.logic.quorums",
+"dev.earshot.verifier.logic.formula..",
                     "com.microsoft.z3..",
                     "tools.aqua.turnkey.support",
                     "dev.earshot.specs.api",

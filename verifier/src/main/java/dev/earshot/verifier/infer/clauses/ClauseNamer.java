@@ -224,16 +224,21 @@ public final class ClauseNamer {
                 && others.variable().sort() == Sort.PID) {
             return comparedWith(others, bind.variable());
         }
+        Term member = withoutGuards(bind.body());
+        String counted = text(bind.variable(), bind.variables());
+        return text(member, bind.variables()).replaceAll("(?<![.\\w])" + Pattern.quote(counted) + "\\.", "");
+    }
+
+    /** The conjunction without the conjuncts which say that the parts that it reads are set. */
+    private Term withoutGuards(Term conjunction) {
         // a quantifier over no entries says nothing of the parts that it reads
-        List<Term> guards = parts.guard(Terms.and(bind.body().operands(Operator.AND).stream()
+        List<Term> guards = parts.guard(Terms.and(conjunction.operands(Operator.AND).stream()
                         .filter(it -> !(Terms.not(it) instanceof Bind))
                         .toList()))
                 .operands(Operator.AND);
-        Term member = Terms.and(bind.body().operands(Operator.AND).stream()
+        return Terms.and(conjunction.operands(Operator.AND).stream()
                 .filter(it -> !guards.contains(it))
                 .toList());
-        String counted = text(bind.variable(), bind.variables());
-        return text(member, bind.variables()).replaceAll("(?<![.\\w])" + Pattern.quote(counted) + "\\.", "");
     }
 
     /** What a member has in relation to other processes, as in "s.ts < ts for each s with s.x != q.decision". */
@@ -243,7 +248,7 @@ public final class ClauseNamer {
         StringJoiner which = new StringJoiner(" and ", " with ", "").setEmptyValue("");
         for (Term disjunct : others.body().operands(Operator.OR)) {
             if (disjunct.free().contains(member)) {
-                relations.add(disjunct);
+                relations.add(withoutGuards(disjunct));
             } else {
                 which.add(text(Terms.not(disjunct), scope));
             }

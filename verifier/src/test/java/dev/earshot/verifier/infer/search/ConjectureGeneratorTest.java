@@ -171,6 +171,6 @@ class ConjectureGeneratorTest {
         assertThat(conjectured(Protocol.of(Motions::new, spec -> Consensus.claim(spec, p -> p.wish))))
                 .contains(
                         "if p.minutes is set, some process has initial wish = p.minutes.text",
-                        "if p.minutes is set and q.decided and p.minutes.text != q.decision, more than n/2 have minutes.sitting > p.minutes.sitting");
+                        "if p.decided, more than n/2 have minutes.sitting > r.minutes.sitting for each r with r.minutes is set and r.minutes.text != p.decision");
     }
 }
