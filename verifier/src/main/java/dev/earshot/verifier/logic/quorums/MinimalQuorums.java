@@ -45,7 +45,11 @@ public final class MinimalQuorums {
      *
      * @param group has n and the values of the parameters
      */
-    public record Disjoint(Structure group, BitSet one, BitSet other) {}
+    public record Disjoint(Structure group, BitSet one, BitSet other) {
+        private Disjoint reversed() {
+            return new Disjoint(group, /* one= */ other, /* other= */ one);
+        }
+    }
 
     private record Try(QuorumSystem system, int index) {}
 
@@ -97,7 +101,7 @@ public final class MinimalQuorums {
     public Optional<Disjoint> disjoint(QuorumSystem one, QuorumSystem other) {
         return IntStream.range(0, groups.size())
                 .mapToObj(index -> beside(one, other, index)
-                        .or(() -> beside(other, one, index).map(it -> new Disjoint(it.group(), it.other(), it.one()))))
+                        .or(() -> beside(other, one, index).map(Disjoint::reversed)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -1,9 +1,11 @@
 package dev.earshot.verifier.logic.quorums;
 
 import static dev.earshot.verifier.logic.quorums.Systems.BORDER;
-import static dev.earshot.verifier.logic.quorums.Systems.HEARD;
+import static dev.earshot.verifier.logic.quorums.Systems.IS_LEADER;
 import static dev.earshot.verifier.logic.quorums.Systems.LEADS;
+import static dev.earshot.verifier.logic.quorums.Systems.SENDERS;
 import static dev.earshot.verifier.logic.quorums.Systems.STAMP;
+import static dev.earshot.verifier.logic.quorums.Systems.TO_LEADER;
 import static dev.earshot.verifier.logic.quorums.Systems.at;
 import static dev.earshot.verifier.logic.quorums.Systems.column;
 import static dev.earshot.verifier.logic.quorums.Systems.count;
@@ -29,10 +31,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class QuorumTestsTest {
-    private static final Var P = Var.fresh("p", Sort.PID);
-    private static final Term IS_LEADER = Terms.apply(LEADS, P);
-    private static final UnaryOperator<Term> SENDERS = q -> Terms.apply(HEARD, P, q);
-    private static final UnaryOperator<Term> TO_LEADER = q -> Terms.and(IS_LEADER, SENDERS.apply(q));
 
     private static Set<QuorumSystem> parts(Term formula) {
         Set<QuorumSystem> found = new HashSet<>();

@@ -16,6 +16,14 @@ public final class Systems {
     public static final Function LEADS = Function.of("leads", List.of(Sort.PID), Sort.BOOL, Role.STATE);
     public static final Term BORDER = Terms.apply(Function.of("border", List.of(), Sort.INT, Role.PARAMETER));
 
+    /** The process whose sets are tested. */
+    public static final Var P = Var.fresh("p", Sort.PID);
+
+    public static final Term IS_LEADER = Terms.apply(LEADS, P);
+    public static final UnaryOperator<Term> SENDERS = q -> Terms.apply(HEARD, P, q);
+    public static final UnaryOperator<Term> TO_LEADER = q -> Terms.and(IS_LEADER, SENDERS.apply(q));
+    public static final UnaryOperator<Term> LATER = q -> Terms.lt(Terms.apply(STAMP, P), Terms.apply(STAMP, q));
+
     private Systems() {}
 
     public static Term position(Term process) {

@@ -2,8 +2,12 @@ package dev.earshot.verifier.prove.reduction.systems;
 
 import static dev.earshot.verifier.logic.quorums.Systems.BORDER;
 import static dev.earshot.verifier.logic.quorums.Systems.HEARD;
+import static dev.earshot.verifier.logic.quorums.Systems.LATER;
 import static dev.earshot.verifier.logic.quorums.Systems.LEADS;
+import static dev.earshot.verifier.logic.quorums.Systems.P;
+import static dev.earshot.verifier.logic.quorums.Systems.SENDERS;
 import static dev.earshot.verifier.logic.quorums.Systems.STAMP;
+import static dev.earshot.verifier.logic.quorums.Systems.TO_LEADER;
 import static dev.earshot.verifier.logic.quorums.Systems.at;
 import static dev.earshot.verifier.logic.quorums.Systems.column;
 import static dev.earshot.verifier.logic.quorums.Systems.firstSite;
@@ -20,10 +24,8 @@ import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
-import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
-import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
@@ -45,10 +47,6 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever the recogniser says, the sequent with names means what the original does. */
 class QuorumAbstractionTest {
-    private static final Var P = Var.fresh("p", Sort.PID);
-    private static final UnaryOperator<Term> SENDERS = q -> Terms.apply(HEARD, P, q);
-    private static final UnaryOperator<Term> TO_LEADER = q -> Terms.and(Terms.apply(LEADS, P), SENDERS.apply(q));
-    private static final UnaryOperator<Term> LATER = q -> Terms.lt(Terms.apply(STAMP, P), Terms.apply(STAMP, q));
     private static final Term FULL_ROWS = Terms.eq(Terms.mod(Terms.n(), Terms.integer(3)), Terms.integer(0));
     private static final Term IN_GROUP = Terms.and(Terms.lt(Terms.integer(0), BORDER), Terms.le(BORDER, Terms.n()));
 
