@@ -32,7 +32,7 @@ public enum StrategyApplicability {
     COUNTS,
     /** Those that count by positions. */
     POSITIONS,
-    /** Those that may test a set by the positions of its members. */
+    /** Those that may test a set by the positions of its members. With liars, positions say who is honest, and no quorum system is meant. */
     QUORUM_SYSTEMS,
 
     /** Those whose goal reads positions, and otherwise only n and the parameters. */
@@ -49,7 +49,9 @@ public enum StrategyApplicability {
             case COUNTS -> hasCount(sequent, any -> true);
             case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
             case QUORUM_SYSTEMS ->
-                formulas(sequent).anyMatch(it -> Rewriting.contains(it, StrategyApplicability::namesPosition));
+                !hasAlteredMessages(sequent)
+                        && formulas(sequent)
+                                .anyMatch(it -> Rewriting.contains(it, StrategyApplicability::namesPosition));
             case GOAL_OF_POSITIONS ->
                 QuorumSystem.isFixed(sequent.goal().formula())
                         && Rewriting.contains(sequent.goal().formula(), StrategyApplicability::namesPosition);
