@@ -205,6 +205,7 @@ public final class LogAdmin {
         }
         String member = addresses.firstKey();
         Path folder = folder(member);
+        StoppedGroupCheck.require(addresses);
         try (StorageVolume volume = StorageVolume.of(folder)) {
             StoreRebuilder rewrite = new StoreRebuilder(volume, member, setup.identity(), random);
             RestoreBootstrap logs = new RestoreBootstrap(setup.protocol(), addresses, member, rewrite.disk(), random);
@@ -223,6 +224,7 @@ public final class LogAdmin {
      */
     public Report recover(String member, Map<String, ? extends StateMachine> machines) {
         Path folder = folder(member);
+        StoppedGroupCheck.require(addresses);
         IntFunction<Path> archives = number -> folder.resolveSibling(folder.getFileName() + ".old-" + number);
         Map<String, StateMachinePort> applications = new TreeMap<>();
         machines.forEach((log, machine) -> applications.put(log, new ReplicatedLog.Machine(machine, () -> {})));

@@ -13,11 +13,15 @@ import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Accidents of real folders, and the ways out. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogAdminTest {
-    private static final Map<String, String> ADDRESSES = Map.of("p0", "local:1", "p1", "local:2", "p2", "local:3");
+    private static final Map<String, String> ADDRESSES =
+            Map.of("p0", "127.0.0.1:1", "p1", "127.0.0.1:2", "p2", "127.0.0.1:3");
 
     @TempDir
     Path folder;
@@ -100,6 +105,25 @@ class LogAdminTest {
                 .startsWith("log a: restored up to index 1; all later writes are missing");
 
         assertAllVoteAndHave("x");
+    }
+
+    @Test
+    void no_new_group_is_made_while_a_member_listens() throws IOException {
+        Path backup = write();
+        setAside("p0");
+        List<Path> before = files(".");
+        try (ServerSocket p2 = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+            Map<String, String> addresses = new HashMap<>(ADDRESSES);
+            addresses.put("p2", "127.0.0.1:" + p2.getLocalPort());
+            Function<String, LogAdmin> at =
+                    member -> LogAdmin.of(Logs.quick().directory(folder.resolve(member)), addresses);
+            String refusal = "p2 still listens on " + addresses.get("p2") + ", and a new group would end the old one";
+
+            assertThatThrownBy(() -> at.apply("p0").restore(backup)).hasMessageStartingWith(refusal);
+            assertThatThrownBy(() -> at.apply("p1").recover("p1", Map.of("a", new ConcatenatingMachine())))
+                    .hasMessageStartingWith(refusal);
+        }
+        assertThat(files(".")).isEqualTo(before);
     }
 
     @Test

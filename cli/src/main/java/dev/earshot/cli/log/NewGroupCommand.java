@@ -1,23 +1,17 @@
 package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
-import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.log.LogAdmin;
-import dev.earshot.log.LogClient;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
-import dev.earshot.runtime.core.RefusedException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -32,27 +26,9 @@ abstract class NewGroupCommand extends Question {
     @Override
     protected final Answer answer(Console console) {
         GroupConfig group = file.read(console);
-        leader(group).ifPresent(leader -> {
-            throw new InputException(
-                    "the group still works under " + leader + ", and a new one would end it and lose writes;"
-                            + " a member with a new folder joins it by itself;"
-                            + " to replace the group anyway, stop all members first");
-        });
         LogHost.Builder builder = LogHost.builder();
         group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group)));
         return LogCheckCommand.describe(write(console, LogAdmin.of(builder, group)));
-    }
-
-    /** Empty also if this machine lacks the client's certificate. */
-    private Optional<String> leader(GroupConfig group) {
-        LogClient.Builder builder =
-                LogClient.builder().patience(Duration.ofSeconds(2)).notices(line -> {});
-        try (LogClient client =
-                (file.insecure.allowed ? builder.insecure() : builder).connect(group, KeyValueStore.LOG)) {
-            return client.status().join().leader();
-        } catch (CompletionException | RefusedException e) {
-            return Optional.empty();
-        }
     }
 
     @Command(
