@@ -85,9 +85,9 @@ public final class LogClient implements AutoCloseable {
         return builder().connect(addresses, log);
     }
 
-    /** Appends a command, which must not be changed afterwards. Commands are applied in the order of these calls. */
+    /** Appends a copy of the command. Commands are applied in the order of these calls. */
     public CompletableFuture<Result<byte[]>> append(byte[] command) {
-        return post(new Command(command));
+        return post(new Command(command.clone()));
     }
 
     /** Asks {@link StateMachine#query}. It may overtake commands that have no answer yet. */
@@ -97,7 +97,7 @@ public final class LogClient implements AutoCloseable {
             case LEASE -> ClientQuery.Kind.LEASE;
             case STALE -> ClientQuery.Kind.STALE;
         };
-        return ask(kind, query);
+        return ask(kind, query.clone());
     }
 
     /** A new client that asks only the member at this address; empty if this client may not go there. */

@@ -52,15 +52,13 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
     /**
      * Appends a command, and completes with its answer once this member has applied it. It is applied at most once,
      * whoever leads meanwhile. Commands are applied in the order of the calls. This call never blocks: beyond
-     * {@link LogHost.Builder#pendingBytes} the future fails at once.
-     *
-     * @param command is not copied, and must not be changed afterwards
+     * {@link LogHost.Builder#pendingBytes} the future fails at once. The command is copied.
      */
     public CompletableFuture<Result<byte[]>> append(byte[] command) {
         if (Objects.requireNonNull(command, "the command is null").length > MAX_COMMAND_BYTES) {
             return CompletableFuture.failedFuture(LogException.tooLarge(command.length));
         }
-        return new PendingRequest.Append(this, command).send();
+        return new PendingRequest.Append(this, command.clone()).send();
     }
 
     /**
@@ -151,14 +149,18 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
     }
 
     record Machine(StateMachine machine, Runnable onCapture) implements StateMachinePort {
+        private static final byte[] NO_ANSWER = {};
+
         @Override
         public void advance(long millis) {
             machine.advance(millis);
         }
 
+        /** The log keeps the command for its peers and the answer for a repeated request, so it shares neither. */
         @Override
         public byte[] apply(byte[] command) {
-            return machine.apply(command);
+            return Objects.requireNonNullElse(machine.apply(command.clone()), NO_ANSWER)
+                    .clone();
         }
 
         @Override
@@ -175,6 +177,11 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         public Capture snapshot() {
             onCapture.run();
             return Objects.requireNonNull(machine.snapshot(), "snapshot returned null")::writeTo;
+        }
+
+        @Override
+        public boolean snapshotsInBackground() {
+            return machine.snapshotsInBackground();
         }
 
         @Override

@@ -33,11 +33,21 @@ import java.io.OutputStream;
  * }</pre>
  */
 public interface StateMachine {
-    /** Applies a command and returns its answer. Neither array may be changed afterwards. */
+    /** Applies a command and returns its answer. The command is this method's to keep, and the answer is copied. */
     byte[] apply(byte[] command);
 
-    /** Captures the state. It should be quick: the log waits for it, but not for {@link Snapshot#writeTo}. */
+    /** Captures the state. The log writes it before the next command, unless {@link #snapshotsInBackground}. */
     Snapshot snapshot();
+
+    /**
+     * Whether another thread may write a snapshot while commands go on. That spares a large state a pause. Return true
+     * only if {@link #snapshot} captures a copy or an immutable structure, which no later command changes.
+     *
+     * @since 0.10.0
+     */
+    default boolean snapshotsInBackground() {
+        return false;
+    }
 
     /** Replaces the whole state by what a {@link Snapshot} wrote, at this member or another. */
     void restore(InputStream in) throws IOException;
@@ -60,10 +70,10 @@ public interface StateMachine {
         throw new UnsupportedOperationException(getClass().getName() + " answers no queries; override query");
     }
 
-    /** The state at one index. Later commands must not change it. */
+    /** The state at one index. */
     @FunctionalInterface
     interface Snapshot {
-        /** Writes it, on another thread, while commands are applied. */
+        /** Writes it, for {@link StateMachine#restore} to read. */
         void writeTo(OutputStream out) throws IOException;
     }
 }

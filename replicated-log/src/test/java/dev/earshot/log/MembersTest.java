@@ -242,6 +242,11 @@ class MembersTest {
         try (LocalGroup group = builder.local(1)) {
             ReplicatedLog<ConcatenatingMachine> log = group.host(0).open("a", new ConcatenatingMachine() {
                 @Override
+                public boolean snapshotsInBackground() {
+                    return true;
+                }
+
+                @Override
                 public Snapshot snapshot() {
                     Snapshot captured = super.snapshot();
                     return out -> {

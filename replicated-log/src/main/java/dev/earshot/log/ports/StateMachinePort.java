@@ -23,8 +23,13 @@ public interface StateMachinePort {
     /** A hash of the state that is the same at all members after the same commands. */
     long digest();
 
-    /** Captures the state, which is then written on another thread while commands are applied. */
+    /** Captures the state. */
     Capture snapshot();
+
+    /** Whether later commands leave a capture as it is, so that another thread may write it meanwhile. */
+    default boolean snapshotsInBackground() {
+        return true;
+    }
 
     /** Replaces the state by a snapshot. */
     void restore(InputStream in) throws IOException;

@@ -175,7 +175,11 @@ public final class ReplicatedState {
         }
     }
 
-    /** Captures the state, for another thread to write. */
+    boolean snapshotsInBackground() {
+        return application.snapshotsInBackground();
+    }
+
+    /** Captures the state. */
     StateMachinePort.Capture capture() {
         int agreed = level;
         int format = agreed == 1 && sessions.isWhole() ? 1 : FORMAT;

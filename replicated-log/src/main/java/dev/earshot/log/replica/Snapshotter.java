@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes and restores the snapshots of one log. They are written on another thread, while the log goes on. */
+/** Takes and restores the snapshots of one log. They are synced on another thread, while the log goes on. */
 final class Snapshotter {
     /** About what a slot, and each of its parts, takes on the heap at a restart beyond its weight. */
     private static final int OBJECT_BYTES = 300;
@@ -72,7 +72,20 @@ final class Snapshotter {
         if (!isWriting && !state.isBlank() && (state.slot > slot || isDamaged()) && host.now() - notBefore >= 0) {
             countAnew();
             StateMachinePort.Capture capture = state.capture();
-            write(state.slot, host.store.draft(replica.log, state.slot), capture, () -> {});
+            LogStore.Draft draft = host.store.draft(replica.log, state.slot);
+            write(state.slot, draft, state.snapshotsInBackground() ? capture : writeNow(capture, draft), () -> {});
+        }
+    }
+
+    /** Writes a capture that the next command could change. All that remains of it is its failure, if it has one. */
+    private static StateMachinePort.Capture writeNow(StateMachinePort.Capture capture, LogStore.Draft draft) {
+        try {
+            capture.writeTo(draft.out());
+            return out -> {};
+        } catch (IOException | RuntimeException e) {
+            return out -> {
+                throw e;
+            };
         }
     }
 

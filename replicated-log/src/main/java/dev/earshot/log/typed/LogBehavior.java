@@ -40,11 +40,11 @@ public final class LogBehavior {
     public interface Command<S> extends NoSerializationVerificationNeeded {}
 
     /** As {@link ReplicatedLog#append}. The commands of one sender are applied in order. */
-    @SuppressWarnings("ArrayRecordComponent") // the log takes arrays, and does not copy them
+    @SuppressWarnings("ArrayRecordComponent") // the log takes arrays
     public record Append<S>(byte[] command, ActorRef<StatusReply<Result<byte[]>>> replyTo) implements Command<S> {
-        /** Rejects null. */
+        /** Rejects null, and copies the command. */
         public Append {
-            Objects.requireNonNull(command, "command");
+            command = Objects.requireNonNull(command, "command").clone();
             Objects.requireNonNull(replyTo, "replyTo");
         }
     }

@@ -150,6 +150,11 @@ public final class KeyValueStore implements StateMachine, LogInternals.Expiring 
     }
 
     @Override
+    public boolean snapshotsInBackground() {
+        return true;
+    }
+
+    @Override
     public void restore(InputStream in) throws IOException {
         // the old keys go first, so that the heap need not hold both
         keys = new Keyspace();
