@@ -169,6 +169,14 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 .toList();
     }
 
+    /** A run of a smaller group has another cause. */
+    private static String disjointNote(DisjointQuorums quorums, List<ClaimReport> claims) {
+        boolean hasRun = claims.stream()
+                .anyMatch(it -> it.verdict() instanceof Verdict.Refuted refuted
+                        && refuted.trace().schedule().n() >= quorums.n());
+        return quorums.text() + (hasRun ? "" : "; but no run is known in which both count");
+    }
+
     private List<String> closingNotes(ProofModel<P> model, List<ClaimReport> claims, int stopped) {
         List<String> notes = new ArrayList<>();
         ClaimMessages.leftOut(protocol).filter(any -> !isPart).ifPresent(notes::add);
@@ -179,10 +187,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 model.selected(), ResultVerdicts.claimsWith(claims, Verdict.Refuted.class::isInstance)));
         if (claims.stream()
                 .anyMatch(it -> it.kind().equals("property") && !it.verdict().isGood())) {
-            boolean isRefuted = claims.stream().anyMatch(it -> it.verdict() instanceof Verdict.Refuted);
-            DisjointQuorums.in(model.system())
-                    .ifPresent(it ->
-                            notes.add(it.text() + (isRefuted ? "" : "; but no run is known in which both count")));
+            DisjointQuorums.in(model.system()).ifPresent(it -> notes.add(disjointNote(it, claims)));
         }
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
                 .filter(any -> setup.inference() != InferenceMode.OTHERS_GIVEN)

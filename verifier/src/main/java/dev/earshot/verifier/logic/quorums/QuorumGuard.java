@@ -19,22 +19,29 @@ import org.jspecify.annotations.NullMarked;
 /** A quorum system that the updates of a round test. */
 @NullMarked
 public record QuorumGuard(QuorumSystem system, String round) {
-    /** Those of an algorithm, in the order of its rounds; none if all its quorums are thresholds on the size. */
+    /**
+     * Those of an algorithm, in the order of its rounds; none if all its quorums are thresholds on the size. A fixed number
+     * of messages, such as one, is no quorum.
+     */
     public static List<QuorumGuard> in(RoundSystem algorithm) {
         List<QuorumGuard> guards = algorithm.rounds().stream()
                 .flatMap(round -> round.updates().stream()
                         .flatMap(it -> systems(it).stream())
                         .map(it -> new QuorumGuard(it, round.name())))
+                .filter(it -> !it.system().isFixedSize())
                 .distinct()
                 .toList();
         return guards.stream().anyMatch(it -> it.system().readsPositions()) ? guards : List.of();
     }
 
-    /** The tests of sets in the updates of an algorithm, which may fail a superset of a set that passes. */
-    public static Set<QuorumSystem> asWritten(RoundSystem algorithm) {
+    /** The tests in the updates that give the systems of these guards. Such a test may fail a superset of a set that passes. */
+    public static Set<QuorumSystem> asWritten(RoundSystem algorithm, List<QuorumGuard> guards) {
+        Set<QuorumSystem> systems = guards.stream().map(QuorumGuard::system).collect(Collectors.toSet());
         return algorithm.rounds().stream()
                 .flatMap(round -> round.updates().stream())
                 .flatMap(it -> WholeTests.asWritten(it.value()).stream())
+                .filter(it ->
+                        WholeTests.closure(it.test()).filter(systems::contains).isPresent())
                 .collect(Collectors.toSet());
     }
 

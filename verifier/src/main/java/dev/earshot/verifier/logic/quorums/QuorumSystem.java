@@ -102,6 +102,11 @@ public record QuorumSystem(Term test) {
         return Rewriting.functions(test).stream().anyMatch(it -> it.role() == Role.RING);
     }
 
+    /** Whether it reads neither n, nor a parameter, nor a position. */
+    boolean isFixedSize() {
+        return Rewriting.functions(test).equals(Set.of(MEMBER));
+    }
+
     /** Whether it is one quantifier over members, which needs no rule of counting. */
     public boolean isFirstOrder() {
         return test instanceof Bind bind && !Rewriting.contains(bind.body(), Bind.class::isInstance);

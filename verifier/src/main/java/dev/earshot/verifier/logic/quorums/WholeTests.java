@@ -85,7 +85,7 @@ public final class WholeTests {
         return systems;
     }
 
-    private static Optional<QuorumSystem> closure(Term test) {
+    static Optional<QuorumSystem> closure(Term test) {
         return Optional.of(UpwardClosure.of(test))
                 .filter(QuorumSystem::isTest)
                 .filter(it -> Rewriting.contains(it, Bind.class::isInstance)

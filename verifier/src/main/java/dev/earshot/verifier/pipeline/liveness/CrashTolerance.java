@@ -15,9 +15,8 @@ import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Condition;
 import dev.earshot.verifier.pipeline.liveness.LiveSetRequirements.Source;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -90,30 +89,33 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
 
     private static CrashTolerance ofConditions(
             LiveSetRequirements demands, RoundSystem system, Predicate<LiveQuorum> suffices) {
-        // a program gets each formula; the sentence has words in its place
-        Map<String, String> words = new LinkedHashMap<>();
         List<QuorumGuard> guards = QuorumGuard.in(system);
-        Set<QuorumSystem> tests = guards.isEmpty() ? Set.of() : QuorumGuard.asWritten(system);
+        Set<QuorumSystem> tests = QuorumGuard.asWritten(system, guards);
         String quorum = "the live processes are a quorum"
                 + (guards.stream().map(QuorumGuard::system).distinct().count() > 1 ? " of each kind" : "");
-        demands.others()
-                .forEach(it -> words.putIfAbsent(
-                        text(it),
-                        inWords(it)
-                                .orElseGet(
-                                        () -> LiveProcessTerms.isQuorum(it.formula(), tests) ? quorum : byName(it))));
-        demands.quorums().forEach(it -> words.putIfAbsent(text(it), text(it)));
+        // a program gets each formula; the sentence has words in its place
+        Set<String> formulas = new LinkedHashSet<>();
+        Set<String> words = new LinkedHashSet<>();
+        for (Condition it : demands.others()) {
+            formulas.add(text(it));
+            words.add(
+                    inWords(it).orElseGet(() -> LiveProcessTerms.isQuorum(it.formula(), tests) ? quorum : byName(it)));
+        }
+        for (LiveQuorum it : demands.quorums()) {
+            formulas.add(text(it));
+            words.add(text(it));
+        }
         boolean isNone = demands.quorums().stream().anyMatch(LiveQuorum::needsAll)
                 || demands.others().stream().anyMatch(CrashTolerance::needsOneProcess);
         Optional<String> bound = isNone
                 ? NONE
                 : BOUNDS.stream().filter(suffices).map(LiveQuorum::crashes).findFirst();
-        if (Set.copyOf(words.values()).equals(Set.of(quorum))) {
+        if (words.equals(Set.of(quorum))) {
             return new CrashTolerance(
                     bound,
-                    List.copyOf(words.keySet()),
+                    List.copyOf(formulas),
                     "tolerate crashes while " + quorum
-                            + bound.map(it -> ", which they are after " + counted(it))
+                            + bound.map(it -> ", and " + counted(it) + " in the worst case")
                                     .orElse(""));
         }
         String tolerated = isNone
@@ -121,10 +123,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
                 : bound.map(it -> "tolerate " + counted(it) + " in the worst case")
                         .orElse("are not shown to tolerate a crash");
         return new CrashTolerance(
-                bound,
-                List.copyOf(words.keySet()),
-                tolerated + ", and require that "
-                        + words.values().stream().distinct().collect(Collectors.joining(", and that ")));
+                bound, List.copyOf(formulas), tolerated + ", and require that " + String.join(", and that ", words));
     }
 
     /** Whether it fails for good once one particular process has crashed. */
