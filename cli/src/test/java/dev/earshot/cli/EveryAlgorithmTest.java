@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.verifier.junit.Algorithms;
 import dev.earshot.verifier.junit.Expectation;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,21 +42,11 @@ class EveryAlgorithmTest {
                 .replaceFirst("static final class", "public Stubborn() {}\npublic Stubborn(String mode) {}\n$0");
         Path classes = Javac.compiled(folder, "org.other.Stubborn", source);
         String message = "no proof covers the public constructor Stubborn(String): ";
-        PrintStream before = System.err;
-        ByteArrayOutputStream warnings = new ByteArrayOutputStream();
         try (var loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             Algorithms all = Algorithms.beside(loader.loadClass("org.other.Stubborn"));
-            System.setErr(new PrintStream(warnings, true, StandardCharsets.UTF_8));
 
-            assertThat(failures(all)).isEmpty();
-            assertThat(warnings.toString(StandardCharsets.UTF_8)).contains("warning: " + message);
-            assertThat(failures(all.requireProvedConstructors()))
-                    .singleElement()
-                    .asString()
-                    .startsWith(message);
-        } finally {
-            System.setErr(before);
+            assertThat(failures(all)).singleElement().asString().startsWith(message);
         }
     }
 

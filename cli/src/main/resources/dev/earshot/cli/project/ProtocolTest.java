@@ -13,6 +13,6 @@ class @protocol@Test {
      */
     @TestFactory
     Stream<DynamicTest> every_claim_is_proved() {
-        return Algorithms.beside(@protocol@.class).requireProvedConstructors().obligations();
+        return Algorithms.beside(@protocol@.class).obligations();
     }
 }

@@ -36,7 +36,6 @@ class @protocol@Test {
     Stream<DynamicTest> every_other_algorithm_is_proved() {
         return Algorithms.beside(@protocol@.class)
                 .except(@protocol@.class, "it is sampled")
-                .requireProvedConstructors()
                 .obligations();
     }
 }

@@ -31,17 +31,11 @@ public final class Algorithms {
     private final Class<?> anchor;
     private final List<Found> found;
     private final Map<String, Callable<Stream<DynamicTest>>> named;
-    private final boolean requiresConstructors;
 
-    private Algorithms(
-            Class<?> anchor,
-            List<Found> found,
-            Map<String, Callable<Stream<DynamicTest>>> named,
-            boolean requiresConstructors) {
+    private Algorithms(Class<?> anchor, List<Found> found, Map<String, Callable<Stream<DynamicTest>>> named) {
         this.anchor = anchor;
         this.found = found;
         this.named = named;
-        this.requiresConstructors = requiresConstructors;
     }
 
     /**
@@ -58,18 +52,16 @@ public final class Algorithms {
             throw new IllegalArgumentException("there is no algorithm in the folder or jar of " + type.getName()
                     + "; name one of your algorithms");
         }
-        return new Algorithms(type, found, Map.of(), false);
+        return new Algorithms(type, found, Map.of());
     }
 
     /**
-     * Fails an algorithm for each public constructor or factory method that no proof covers, unless it is
-     * {@linkplain dev.earshot.specs.RoundProcess.UnprovedConstructor excepted}. Without this call, each is a warning on
-     * {@code System.err}.
+     * Changes nothing, since {@link #obligations} always requires that.
      *
      * @since 0.7.0
      */
     public Algorithms requireProvedConstructors() {
-        return new Algorithms(anchor, found, named, true);
+        return this;
     }
 
     /** Names an algorithm that is broken on purpose. These claims must fail as expected; its others are not judged. */
@@ -100,12 +92,13 @@ public final class Algorithms {
             throw new IllegalArgumentException(
                     type.getName() + " is named twice; name it once, with all that must fail");
         }
-        return new Algorithms(anchor, found, all, requiresConstructors);
+        return new Algorithms(anchor, found, all);
     }
 
     /**
      * The tests of {@link Earshot#obligations} for each algorithm. One that has no claims, cannot be loaded, or is an
-     * anonymous, local or inner class fails.
+     * anonymous, local or inner class fails. So does one with a public constructor or factory method that no proof covers,
+     * unless that is {@linkplain dev.earshot.specs.RoundProcess.UnprovedConstructor excepted}.
      */
     public Stream<DynamicTest> obligations() {
         return found.stream().flatMap(it -> {
@@ -134,10 +127,6 @@ public final class Algorithms {
 
     private Stream<DynamicTest> constructors(Class<?> type) {
         List<String> unproved = UnprovedConstructors.of(type);
-        if (!requiresConstructors) {
-            unproved.forEach(message -> System.err.println("warning: " + message));
-            return Stream.empty();
-        }
         return unproved.isEmpty()
                 ? Stream.empty()
                 : Stream.of(test(
