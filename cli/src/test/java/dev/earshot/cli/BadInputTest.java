@@ -45,6 +45,16 @@ class BadInputTest {
     }
 
     @Test
+    void the_whole_catalogue_in_a_project() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project/>");
+        String error = "--all is what earshot list prints, and checks no algorithm of this project; name yours, as in"
+                + " dev.you.Algorithm, or run the build, which proves them all";
+
+        refused(error, "verify", "--all");
+        refused(error, "explore", "--all", "--n", "2");
+    }
+
+    @Test
     void a_class_path_on_which_nothing_is_named() {
         String error =
                 "nothing on --classpath classes is named; --all is what earshot list prints: name your own classes, as in"

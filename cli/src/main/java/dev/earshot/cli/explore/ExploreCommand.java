@@ -247,7 +247,7 @@ public final class ExploreCommand implements Command, ReportingCommand {
             throw new InputException("--good-rounds needs runs of any length, so it cannot be combined with --rounds,"
                     + " --no-reduction, --inductive, --again or --always");
         }
-        Set<String> chosen = Protocols.chosen(names, all, classPath);
+        Set<String> chosen = Protocols.chosen(names, all, classPath, console);
         ClassPath path = classPath.including(console, names).get(console);
         List<Protocol<?>> protocols = new ArrayList<>();
         for (String name : chosen) {

@@ -142,6 +142,12 @@ public final class ClassPathOption {
         return code;
     }
 
+    /** Whether a project's script has started the command, or the working directory is in a project. */
+    boolean isInProject(Console console) {
+        return Console.property("earshot.project").isPresent()
+                || Project.around(console).isPresent();
+    }
+
     private static List<String> entries(String path) {
         return path == null ? List.of() : List.of(path.split(File.pathSeparator, -1));
     }

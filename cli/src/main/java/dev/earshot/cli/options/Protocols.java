@@ -36,13 +36,17 @@ public final class Protocols {
     /**
      * The names given, each once, after those of the whole catalogue if all are wanted.
      *
-     * @throws InputException if there is none, or a class path on which no class is named
+     * @throws InputException if there is none, or a class path or a project of which no class is named
      */
-    public static Set<String> chosen(List<String> names, boolean all, ClassPathOption path) {
+    public static Set<String> chosen(List<String> names, boolean all, ClassPathOption path, Console console) {
         if (names.isEmpty() && path.text != null) {
             throw new InputException("nothing on --classpath " + path.text + " is named; "
                     + (all ? "--all is what earshot list prints: " : "")
                     + "name your own classes, as in dev.you.Algorithm");
+        }
+        if (names.isEmpty() && all && path.isInProject(console)) {
+            throw new InputException("--all is what earshot list prints, and checks no algorithm of this project; name"
+                    + " yours, as in dev.you.Algorithm, or run the build, which proves them all");
         }
         Set<String> chosen = new LinkedHashSet<>();
         for (Entry entry : all ? Catalog.entries() : List.<Entry>of()) {
