@@ -166,7 +166,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
             Pending<P, O> pending;
             try {
-                pending = pending(number, inputs, onResult);
+                pending = pending(number, protocol.copiesOfInputs(inputs), onResult);
             } catch (RuntimeException | Error e) {
                 return CompletableFuture.failedStage(e);
             }

@@ -335,16 +335,17 @@ public final class Wire {
     }
 
     /**
-     * Wraps an input, after checking that other members can read it.
+     * Wraps an input as other members read it, so that the caller may change the original.
      *
-     * @throws IllegalArgumentException if they cannot
+     * @throws IllegalArgumentException if they cannot read it
      */
     public Frame.Input input(int process, int group, long instance, Object value) {
         requireInstance("propose", group, instance);
         byte[] bytes;
+        Object copy;
         try {
             bytes = inputs.bytes(value);
-            inputs.read(new ByteReader(bytes));
+            copy = inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
                     StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + e.getMessage()
@@ -355,7 +356,7 @@ public final class Wire {
             throw new IllegalArgumentException("an input of " + bytes.length + " bytes, and the limit is "
                     + LARGEST_INPUT + "; propose its hash or its key");
         }
-        return new Frame.Input(process, group, instance, value);
+        return new Frame.Input(process, group, instance, copy);
     }
 
     /**

@@ -507,6 +507,18 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         return ownership == null ? output : ownership.copy(output, process);
     }
 
+    /**
+     * Deep copies of the inputs, or the inputs themselves if they cannot change.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<?> copiesOfInputs(List<?> values) {
+        return ownership == null
+                ? values
+                : values.stream().map(it -> ownership.copy(it, null)).toList();
+    }
+
     private void equip(ProcessHost<?> host) {
         if (ownership != null) {
             ownership.enclose(host);

@@ -142,7 +142,7 @@ public final class StateIsolation implements ProcessHost.Boundary {
     }
 
     @Override
-    public @Nullable Object copy(@Nullable Object value, Object process) {
+    public @Nullable Object copy(@Nullable Object value, @Nullable Object process) {
         try {
             refuseStatic(value);
             return DeepCopier.tree(value, process);
