@@ -4,12 +4,14 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_EXECUTE;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A folder of the file system. Only the owner can read the folder and the files that it creates. */
+/** A folder of the file system. Only the owner can read the folder that it locks, and the files that it creates. */
 final class FolderVolume implements StorageVolume {
     /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -41,6 +43,7 @@ final class FolderVolume implements StorageVolume {
     @Override
     public synchronized boolean lock() throws IOException {
         create(folder, ownerOnly("rwx------"));
+        closeToOthers();
         Path real = folder.toRealPath();
         if (!LOCKED.add(real)) {
             return false;
@@ -48,6 +51,17 @@ final class FolderVolume implements StorageVolume {
         locked = real;
         lock = FileChannel.open(folder.resolve("lock"), Set.of(CREATE, WRITE), ownerOnly("rw-------"));
         return lock.tryLock() != null;
+    }
+
+    /** A folder that somebody else has made may be open to all. One that is shared with a group alone is meant so. */
+    private void closeToOthers() throws IOException {
+        if (writes && isPosix(folder) && Files.getPosixFilePermissions(folder).contains(OTHERS_EXECUTE)) {
+            try {
+                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+            } catch (FileSystemException e) {
+                // Only its owner may. The files that are created here are private all the same.
+            }
+        }
     }
 
     /** A copy may be given the inodes that its original has freed, but most tools also split a hard link. */
