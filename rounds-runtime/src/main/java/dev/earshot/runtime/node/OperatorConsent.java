@@ -24,6 +24,7 @@ final class OperatorConsent {
 
     private final PeerAdmission links;
     private final Protocol<?> protocol;
+    private final boolean learnsResults;
     private final int n;
     private final @Nullable Disk disk;
     private final Optional<StorageVolume> folder;
@@ -32,9 +33,16 @@ final class OperatorConsent {
     private boolean isAnswered;
 
     /** @param disk null if the user has chosen to have no journal, and so accepts its loss at each start */
-    OperatorConsent(PeerAdmission links, Protocol<?> protocol, int n, @Nullable Disk disk, Notices notices) {
+    OperatorConsent(
+            PeerAdmission links,
+            Protocol<?> protocol,
+            boolean learnsResults,
+            int n,
+            @Nullable Disk disk,
+            Notices notices) {
         this.links = links;
         this.protocol = protocol;
+        this.learnsResults = learnsResults;
         this.n = n;
         this.disk = disk;
         this.folder = disk == null ? Optional.empty() : disk.folder();
@@ -85,8 +93,13 @@ final class OperatorConsent {
 
     private String aboutLoss() {
         return obstacle()
-                .map(why -> "has lost its journal, and waits for its operator: " + why + ", so a result that was"
-                        + " reported may be unknown to the others, and could be decided differently; accept the loss"
+                .map(why -> why + ", so a result that was reported may be unknown to the others, and could be decided"
+                        + " differently")
+                .or(() -> learnsResults
+                        ? Optional.empty()
+                        : Optional.of(protocol.name() + " does not accept a result from a single peer, so this member"
+                                + " gets none of its results back"))
+                .map(why -> "has lost its journal, and waits for its operator: " + why + "; accept the loss"
                         + (folder.isPresent() ? " with: " + command(LOSS) : " by acceptsLoss() of its Disk"))
                 .orElse("");
     }

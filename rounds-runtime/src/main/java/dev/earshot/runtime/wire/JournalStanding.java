@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
  * Whether a member's journal may be relied on. One that is lost or copied is in doubt.
  *
  * <p>The peers can resolve the doubt if each decision involves a majority, and no second journal is in doubt. Then some
- * peer has heard of each decided instance. Otherwise only the operator can. Two lost journals are too many even among five
+ * peer has heard of each decided instance. After a loss, they must also be allowed to tell its results, or replacing each
+ * disk in turn would lose them all. Otherwise only the operator can resolve it. Two lost journals are too many even among five
  * members: a vote of one may have reached only the other, who passes it on after the peers have listed their instances.
  *
  * @hidden
@@ -30,6 +31,7 @@ public final class JournalStanding {
     }
 
     private final boolean decidesByMajority;
+    private final boolean learnsResults;
     private final Set<Long> marks;
     private long mark;
     private Doubt doubt = Doubt.NONE;
@@ -39,9 +41,11 @@ public final class JournalStanding {
      * Of a member at its start.
      *
      * @param decidesByMajority whether each decision involves some peer
+     * @param learnsResults whether a peer may tell the member a result
      * @param marks the numbers of those that its folder has
      */
-    public JournalStanding(boolean decidesByMajority, Set<Long> marks) {
+    public JournalStanding(boolean decidesByMajority, boolean learnsResults, Set<Long> marks) {
+        this.learnsResults = learnsResults;
         this.decidesByMajority = decidesByMajority;
         this.marks = marks;
     }
@@ -80,7 +84,7 @@ public final class JournalStanding {
         boolean isResolved = switch (doubt) {
             case NONE -> false;
             case NEW -> haveAllAnswered;
-            case LOST -> haveAllAnswered && (isVouchedFor || canPeersResolve(arePeersSure));
+            case LOST -> haveAllAnswered && (isVouchedFor || (learnsResults && canPeersResolve(arePeersSure)));
             case COPIED -> isVouchedFor || (haveAllAnswered && canPeersResolve(arePeersSure));
         };
         if (isResolved) {

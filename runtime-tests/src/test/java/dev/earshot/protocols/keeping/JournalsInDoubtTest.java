@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.protocols.commit.TwoPhaseCommit;
 import dev.earshot.protocols.commit.TwoPhaseCommit.Vote;
 import dev.earshot.protocols.consensus.LastVoting;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.toy.ToyCounting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +80,38 @@ class JournalsInDoubtTest {
                 group.awaitReady();
                 assertThat(answer).doesNotExist();
             }
+        }
+    }
+
+    /** It has its own output, so its results are not told. */
+    static final class Untold extends ToyCounting {
+        Untold() {
+            super(Place.NOWHERE);
+        }
+
+        static final class Claims implements Specification<Untold> {
+            @Override
+            public void specify(Spec<Untold> spec) {
+                spec.decidesByMajority();
+            }
+        }
+    }
+
+    @Test
+    void a_member_that_cannot_learn_its_results_again_waits_until_the_loss_is_accepted() throws IOException {
+        try (var group = new FolderGroup<>(folder, 3, Untold::new, Integer.class).startAll()) {
+            group.decide(1, 10);
+            group.stop(1);
+            FolderGroup.delete(group.folder(1));
+            group.start(1);
+
+            assertThat(group.awaitNotice(1, "operator"))
+                    .contains("Untold does not accept a result from a single peer, so this member gets none of its"
+                            + " results back; accept the loss with: touch ");
+            assertThat(group.isAdmitted(1)).isFalse();
+
+            Files.createFile(group.folder(1).resolve(".accept-loss"));
+            group.awaitReady();
         }
     }
 
