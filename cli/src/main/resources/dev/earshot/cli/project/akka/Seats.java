@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * claimant gets it, whichever nodes are asked. {@code GET /seats/12} names the holder.
  */
 final class Seats {
-    /** A member retains this many results, and takes this many instances in any order. */
+    /** A member takes this many instances in any order. */
     private static final int SEATS = 4000;
 
     private static final int LONGEST_NAME = 200;

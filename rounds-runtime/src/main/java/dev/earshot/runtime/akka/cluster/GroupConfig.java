@@ -61,7 +61,7 @@ public record GroupConfig(
     }
 
     /**
-     * The same, with warnings for the caller, such as that an included file is missing.
+     * The same, with warnings for the caller, such as that a rule no longer exists.
      *
      * @throws RefusedException if it describes no group, with the line
      */
