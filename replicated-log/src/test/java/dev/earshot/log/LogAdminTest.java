@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,11 +111,29 @@ class LogAdminTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void stored_files_that_all_could_read_are_closed_at_the_next_start() throws IOException {
+        write();
+        List<Path> stored =
+                files("p1").stream().filter(file -> file.toFile().length() > 0).toList();
+        for (Path file : stored) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        }
+
+        assertAllVoteAndHave("xy");
+
+        assertThat(stored.stream().filter(Files::exists))
+                .hasSizeGreaterThan(2)
+                .allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
+                        .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    @Test
     void no_new_group_is_made_while_a_member_listens() throws IOException {
         Path backup = write();
         setAside("p0");
         List<Path> before = files(".");
-        try (ServerSocket p2 = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket p2 = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             Map<String, String> addresses = new HashMap<>(ADDRESSES);
             addresses.put("p2", "127.0.0.1:" + p2.getLocalPort());
             Function<String, LogAdmin> at =

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static java.nio.file.attribute.PosixFilePermission.OTHERS_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A folder of the file system. Only the owner can read the folder that it locks, and the files that it creates. */
+/** A folder of the file system. Only the owner can read the folder and the files that it creates. */
 final class FolderVolume implements StorageVolume {
     /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,6 @@ final class FolderVolume implements StorageVolume {
     @Override
     public synchronized boolean lock() throws IOException {
         create(folder, ownerOnly("rwx------"));
-        closeToOthers();
         Path real = folder.toRealPath();
         if (!LOCKED.add(real)) {
             return false;
@@ -51,17 +50,6 @@ final class FolderVolume implements StorageVolume {
         locked = real;
         lock = FileChannel.open(folder.resolve("lock"), Set.of(CREATE, WRITE), ownerOnly("rw-------"));
         return lock.tryLock() != null;
-    }
-
-    /** A folder that somebody else has made may be open to all. One that is shared with a group alone is meant so. */
-    private void closeToOthers() throws IOException {
-        if (writes && isPosix(folder) && Files.getPosixFilePermissions(folder).contains(OTHERS_EXECUTE)) {
-            try {
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            } catch (FileSystemException e) {
-                // Only its owner may. The files that are created here are private all the same.
-            }
-        }
     }
 
     /** A copy may be given the inodes that its original has freed, but most tools also split a hard link. */
@@ -131,7 +119,22 @@ final class FolderVolume implements StorageVolume {
 
     @Override
     public File open(String name) throws IOException {
-        return new Channel(FileChannel.open(folder.resolve(name), writes ? Set.of(READ, WRITE) : Set.of(READ)));
+        Path file = folder.resolve(name);
+        if (writes && isPosix(file)) {
+            keepToOwner(file);
+        }
+        return new Channel(FileChannel.open(file, writes ? Set.of(READ, WRITE) : Set.of(READ)));
+    }
+
+    /** A stored or copied file may be open to all. Only its owner can change that. */
+    private static void keepToOwner(Path file) throws IOException {
+        if (Files.getPosixFilePermissions(file).contains(OTHERS_READ)) {
+            try {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            } catch (FileSystemException e) {
+                // the file of another user is theirs to protect
+            }
+        }
     }
 
     @Override

@@ -202,20 +202,6 @@ class KeptResultsTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
-    void a_folder_that_all_could_read_is_closed_and_counts_as_no_copy() throws IOException {
-        try (var group = new FolderGroup<>(folder, 1, LastVoting<Integer>::new, Integer.class).startAll()) {
-            group.stopAll();
-            Files.setPosixFilePermissions(group.folder(0), PosixFilePermissions.fromString("rwxr-xr-x"));
-
-            group.startAll();
-
-            assertThat(Files.getPosixFilePermissions(group.folder(0)))
-                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-        }
-    }
-
-    @Test
     void an_actor_streams_its_archive_after_a_restart_and_names_what_is_given_up() {
         var config = ConfigFactory.parseMap(Map.of("earshot.member.journal", folder.toString()));
         var behavior =
