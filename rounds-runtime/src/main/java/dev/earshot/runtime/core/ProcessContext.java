@@ -337,7 +337,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      * Whether a process that comes too late will be told a result that it can believe. Among liars it needs several
      * tellers, and those may crash.
      */
-    boolean mayLeaveOthers() {
+    public boolean believesOneTeller() {
         return !protocol.isAltered() && tells();
     }
 

@@ -555,7 +555,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Nobody asked so far: send, in case someone waits who could not ask; leave in the end. */
     private void quietTimeout() {
-        if (context.mayLeaveOthers() && afterwards.isTimeToLeave()) {
+        if (context.believesOneTeller() && afterwards.isTimeToLeave()) {
             // without telling, it would set another timer
             help.report(RuntimeRule.TELLING);
             end(End.LINGERED);
@@ -582,7 +582,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             end(End.ALL_DONE);
             return true;
         }
-        if (sidelined != null && sidelined.areAllThatWork() && context.mayLeaveOthers()) {
+        if (sidelined != null && sidelined.areAllThatWork() && context.believesOneTeller()) {
             end(End.LINGERED);
             return true;
         }
@@ -591,7 +591,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private boolean leaveIfOnlySuspectsWork() {
         PidSet suspected = effects.suspected();
-        if (context.mayLeaveOthers()
+        if (context.believesOneTeller()
                 && context.suspicion.applies(suspected)
                 && context.suspicion.areOthersDone(suspected, others)) {
             end(End.LINGERED);

@@ -131,7 +131,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.marks = Optional.ofNullable(disk).flatMap(it -> it.folder().map(at -> new FolderMarks(it, at, now)));
         this.standing = new JournalStanding(
                 blueprint.protocol.spec().claimsMajority(),
-                context.tells(),
+                context.believesOneTeller(),
                 marks.map(FolderMarks::found).orElse(Set.of()));
         this.links = new PeerAdmission(
                 n,
@@ -147,7 +147,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 standing,
                 random,
                 notices::complain);
-        this.consent = new OperatorConsent(links, blueprint.protocol, context.tells(), n, disk, notices);
+        this.consent = new OperatorConsent(links, blueprint.protocol, context.believesOneTeller(), n, disk, notices);
         this.mostHeld = 3 * settings.mostInstances();
         refuseIfWentBack();
         if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {

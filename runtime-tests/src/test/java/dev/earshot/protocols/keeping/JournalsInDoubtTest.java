@@ -7,10 +7,12 @@ import dev.earshot.protocols.commit.TwoPhaseCommit.Vote;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.toy.ToyCounting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,16 +99,41 @@ class JournalsInDoubtTest {
         }
     }
 
+    /** Its results are told, but one teller may lie. */
+    static final class Deceived extends ToyCounting {
+        Deceived() {
+            super(Place.NOWHERE);
+        }
+
+        static final class Claims implements Specification<Deceived> {
+            @Override
+            public void specify(Spec<Deceived> spec) {
+                spec.assume(ValueFaults.onlyFirstLie(p -> 1));
+                spec.allowTelling();
+                spec.decidesByMajority();
+            }
+        }
+    }
+
     @Test
     void a_member_that_cannot_learn_its_results_again_waits_until_the_loss_is_accepted() throws IOException {
-        try (var group = new FolderGroup<>(folder, 3, Untold::new, Integer.class).startAll()) {
+        assertWaitsForLackOfResults("Untold", Untold::new);
+    }
+
+    @Test
+    void so_does_one_that_cannot_believe_a_single_peer() throws IOException {
+        assertWaitsForLackOfResults("Deceived", Deceived::new);
+    }
+
+    private void assertWaitsForLackOfResults(String name, Supplier<ToyCounting> algorithm) throws IOException {
+        try (var group = new FolderGroup<>(folder, 3, algorithm, Integer.class).startAll()) {
             group.decide(1, 10);
             group.stop(1);
             FolderGroup.delete(group.folder(1));
             group.start(1);
 
             assertThat(group.awaitNotice(1, "operator"))
-                    .contains("Untold does not accept a result from a single peer, so this member gets none of its"
+                    .contains(name + " does not accept a result from a single peer, so this member gets none of its"
                             + " results back; accept the loss with: touch ");
             assertThat(group.isAdmitted(1)).isFalse();
 
