@@ -14,6 +14,7 @@ import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.obligation.Premises;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,9 @@ public record DisjointQuorums(int n, Map<String, Integer> parameters, Quorum one
 
     private static Optional<DisjointQuorums> between(
             QuorumGuard one, QuorumGuard other, MinimalQuorums search, RoundSystem system) {
-        return search.disjoint(one.system(), other.system()).map(found -> {
+        Optional<MinimalQuorums.Disjoint> disjoint = search.disjoint(one.system(), other.system())
+                .filter(it -> !asksForAnyMessage(one, it.one()) && !asksForAnyMessage(other, it.other()));
+        return disjoint.map(found -> {
             Map<String, Integer> values = new LinkedHashMap<>();
             for (Function parameter : system.parameters()) {
                 Value.Int value = (Value.Int) Evaluator.evaluate(Terms.apply(parameter), found.group());
@@ -77,6 +80,11 @@ public record DisjointQuorums(int n, Map<String, Integer> parameters, Quorum one
                     new Quorum(PidSet.ofWords(found.one().toLongArray()), one.round()),
                     new Quorum(PidSet.ofWords(found.other().toLongArray()), other.round()));
         });
+    }
+
+    /** Such a guard only keeps code from reading an empty mailbox. */
+    private static boolean asksForAnyMessage(QuorumGuard guard, BitSet minimalQuorum) {
+        return guard.system().isFixedSize() && minimalQuorum.cardinality() == 1;
     }
 
     /** One sentence for a report. */

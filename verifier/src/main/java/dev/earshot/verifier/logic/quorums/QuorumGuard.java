@@ -19,16 +19,12 @@ import org.jspecify.annotations.NullMarked;
 /** A quorum system that the updates of a round test. */
 @NullMarked
 public record QuorumGuard(QuorumSystem system, String round) {
-    /**
-     * Those of an algorithm, in the order of its rounds; none if all its quorums are thresholds on the size. A fixed number
-     * of messages, such as one, is no quorum.
-     */
+    /** Those of an algorithm, in the order of its rounds; none if all its quorums are thresholds on the size. */
     public static List<QuorumGuard> in(RoundSystem algorithm) {
         List<QuorumGuard> guards = algorithm.rounds().stream()
                 .flatMap(round -> round.updates().stream()
                         .flatMap(it -> systems(it).stream())
                         .map(it -> new QuorumGuard(it, round.name())))
-                .filter(it -> !it.system().isFixedSize())
                 .distinct()
                 .toList();
         return guards.stream().anyMatch(it -> it.system().readsPositions()) ? guards : List.of();

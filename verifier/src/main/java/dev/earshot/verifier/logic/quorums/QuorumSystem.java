@@ -103,7 +103,7 @@ public record QuorumSystem(Term test) {
     }
 
     /** Whether it reads neither n, nor a parameter, nor a position. */
-    boolean isFixedSize() {
+    public boolean isFixedSize() {
         return Rewriting.functions(test).equals(Set.of(MEMBER));
     }
 
