@@ -26,7 +26,8 @@ final class StoppedGroupCheck {
             if (accepts(HostPort.parse(address))) {
                 throw new RefusedException(member + " still listens on " + address
                         + ", and a new group would end the old one and lose its latest writes; a member with a new"
-                        + " folder joins a working group by itself; to replace the group, stop all members first");
+                        + " folder joins a working group by itself; to replace the group, stop all members first, and any"
+                        + " proxy at their addresses");
             }
         });
     }

@@ -19,7 +19,9 @@ final class UpgradeAdvice {
             return "";
         }
         return """
+
                 So that the build proves every algorithm, add this to a test, with one of yours in place of MyVote:
+
                   @org.junit.jupiter.api.TestFactory
                   java.util.stream.Stream<org.junit.jupiter.api.DynamicTest> every_algorithm_is_proved() {
                       return dev.earshot.verifier.junit.Algorithms.beside(MyVote.class).obligations();

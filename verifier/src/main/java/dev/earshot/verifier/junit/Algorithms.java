@@ -56,7 +56,7 @@ public final class Algorithms {
     }
 
     /**
-     * Changes nothing, since {@link #obligations} always requires that.
+     * States that a constructor without a proof fails its algorithm, as it does without this call.
      *
      * @since 0.7.0
      */
