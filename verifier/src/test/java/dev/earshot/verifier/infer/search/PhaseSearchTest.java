@@ -160,7 +160,7 @@ class PhaseSearchTest {
         assertThat(searched(Protocol.of(PairBallots.class, Map.of()), Settings.USUAL)
                         .found()
                         .statements())
-                .anyMatch(it -> it.contains("accepted.owner() > p.accepted.owner()"));
+                .anyMatch(it -> it.contains("q.accepted.owner() > r.accepted.owner()"));
     }
 
     @Tag("heavy")
