@@ -163,6 +163,39 @@ final class Toys {
         }
     }
 
+    /** Decides the number of its first round. */
+    static final class Prompt extends DecidingProcess<Integer, Integer> {
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Step());
+        }
+
+        final class Step extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (!decided()) {
+                    decide(round());
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Prompt> {
+            @Override
+            public void specify(Spec<Prompt> spec) {
+                spec.invariant("first round", g -> g.forAll(p -> p.decided() ? p.decision() == 0 : g.round() == 0));
+            }
+        }
+    }
+
     /** Agrees if all hear of all. */
     static final class Least extends DecidingProcess<Integer, Integer> {
         int x;
@@ -509,9 +542,9 @@ final class Toys {
         }
     }
 
-    static final class Clocked extends Sequence<Integer, Integer, Fickle, Fickle> {
+    static final class Clocked extends Sequence<Integer, Integer, Fickle, Prompt> {
         Clocked() {
-            super(new Fickle(), 2, new Fickle());
+            super(new Fickle(), 2, new Prompt());
         }
 
         static final class Claims implements Specification<Clocked> {
@@ -519,7 +552,7 @@ final class Toys {
             public void specify(Spec<Clocked> spec) {
                 spec.property(
                         "counts from 0",
-                        g -> g.forAll(p -> p.output().isEmpty() || p.output().get() == g.round() - 3));
+                        g -> g.forAll(p -> p.output().isEmpty() || p.output().get() == 0));
             }
         }
     }
