@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RandomPhasesTest {
     private static final List<ProofStrategy> BY_MODELS = ProofStrategy.TABLE.stream()
-            .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS))
+            .filter(it -> it.encoding().has(EncodingFeature.BY_MODELS)
+                    && !it.premises().namesQuorums())
             .limit(1)
             .map(RandomPhasesTest::briefly)
             .toList();
