@@ -121,7 +121,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.orphans = new OrphanedInstances(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         // catching up and reading take the word of one peer
-        this.tells = context.believesOneTeller();
+        this.tells = context.tells() && !blueprint.protocol.isAltered();
         boolean needsMajority = blueprint.decidesByMajority();
         this.histories = new GroupHistories(
                 this::machine,
