@@ -2,6 +2,7 @@ package dev.earshot.protocols.keeping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.Group;
 import dev.earshot.specs.DecidingProcess;
@@ -72,6 +73,22 @@ class ProposedInputsTest {
     void a_member_runs_with_the_input_as_it_was_proposed() throws IOException {
         try (var group = new FolderGroup<>(folder, 1, First::new, Integer.class).startAll()) {
             assertEachKeepsItsNumber(instance -> group.get(0).propose(instance, batch));
+        }
+    }
+
+    record Batch(List<Integer> ids) implements Comparable<Batch> {
+        @Override
+        public int compareTo(Batch other) {
+            return ids.get(0).compareTo(other.ids.get(0));
+        }
+    }
+
+    @Test
+    void so_does_a_group_whose_values_are_of_a_type_parameter() {
+        try (Group<Batch, Batch> group =
+                Group.of(1, Protocol.of(LastVoting<Batch>::new)).start()) {
+            assertEachKeepsItsNumber(instance -> group.propose(List.of(new Batch(batch)))
+                    .thenApply(it -> it.value().ids().get(0)));
         }
     }
 

@@ -31,12 +31,14 @@ import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.engine.types.TotalOrderCheck;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.engine.values.StateIsolation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -508,15 +510,17 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Deep copies of the inputs, or the inputs themselves if they cannot change.
+     * Deep copies of the inputs. That includes values of a type parameter, which processes share.
      *
      * @hidden
      */
     @Internal
     public List<?> copiesOfInputs(List<?> values) {
-        return ownership == null
-                ? values
-                : values.stream().map(it -> ownership.copy(it, null)).toList();
+        Object[] copies = values.toArray();
+        for (int p = 0; p < copies.length; p++) {
+            copies[p] = ownership == null ? DeepCopier.tree(copies[p], null) : ownership.copy(copies[p], null);
+        }
+        return Arrays.asList(copies);
     }
 
     private void equip(ProcessHost<?> host) {
