@@ -1,7 +1,6 @@
 package dev.earshot.runtime.instances;
 
-import dev.earshot.runtime.core.ProcessContext;
-import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.runtime.sideline.ConsensusOnInputs;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +11,7 @@ public final class InputWarnings {
     private InputWarnings() {}
 
     /** Sentences whose subject is the process. */
-    public static List<String> of(ProcessContext<?> context, boolean sharesInputs) {
-        Protocol<?> protocol = context.protocol();
+    public static List<String> of(Protocol<?> protocol, boolean sharesInputs) {
         List<String> warnings = new ArrayList<>();
         if (!protocol.spec().given().isEmpty()) {
             String conditions = protocol.spec().given().stream()
@@ -25,17 +23,11 @@ public final class InputWarnings {
                             ? "make sure that it also holds when several processes take the same proposal"
                             : "check them before you propose"));
         }
-        if (sharesInputs && !choosesAnInput(context)) {
+        if (sharesInputs && !ConsensusOnInputs.claimsSafety(protocol.spec())) {
             warnings.add("shares proposals, so it may run with the input of another process and ignore its own; the"
                     + " claims of " + protocol.name() + " then say nothing of what was proposed here, so use"
                     + " joining(…) if each process needs its own input");
         }
         return warnings;
-    }
-
-    /** Whether the algorithm looks like a consensus: one result stands for all, and has the type of the inputs. */
-    private static boolean choosesAnInput(ProcessContext<?> context) {
-        TypeResolver types = TypeResolver.of(context.protocol().type());
-        return context.tells() && types.input().equals(types.output());
     }
 }

@@ -179,7 +179,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.waits = new StalledInstanceWarner(groups, notices, now);
         if (probe == null) {
             // an experiment sees all inputs, and checks them itself
-            InputWarnings.of(context, settings.sharesInputs()).forEach(notices::warn);
+            InputWarnings.of(context.protocol(), settings.sharesInputs()).forEach(notices::warn);
             PrintedLines.warningOfUnmutedLog(context.protocol().type()).ifPresent(notices::warn);
         }
     }

@@ -30,14 +30,17 @@ public final class ConsensusOnInputs {
     }
 
     private static boolean hasClaims(Protocol<?> protocol, int n) {
-        Spec<?> spec = protocol.spec();
+        return claimsSafety(protocol.spec()) && LaterDecision.isClaimedBy(protocol, n);
+    }
+
+    /** Whether it claims agreement and {@link Consensus#validity}. */
+    public static boolean claimsSafety(Spec<?> spec) {
         return spec.agreesOnOutput()
                 && spec.claims().stream()
                         .anyMatch(claim -> claim instanceof Spec.Claim.OfPair<?> pair
                                 && (pair.kind() == Spec.Claim.Kind.INVARIANT || pair.kind() == Spec.Claim.Kind.PROPERTY)
                                 && pair.after().isEmpty()
-                                && isValidity(pair.claim()))
-                && LaterDecision.isClaimedBy(protocol, n);
+                                && isValidity(pair.claim()));
     }
 
     /** The name of a claim is the author's, and says nothing. Its serialised form names the method that has made it. */

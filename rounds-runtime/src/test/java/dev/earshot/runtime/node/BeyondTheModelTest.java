@@ -214,6 +214,52 @@ class BeyondTheModelTest {
                         + " joining(…) if each process needs its own input");
     }
 
+    /** Its inputs and results have one type, as those of a commit may. */
+    static final class Veto extends DecidingProcess<Integer, Integer> {
+        int vote;
+
+        @Override
+        protected void init(Integer input) {
+            vote = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Ask());
+        }
+
+        final class Ask extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(vote);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (in.isComplete()) {
+                    decide(in.min());
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Veto> {
+            @Override
+            public void specify(Spec<Veto> spec) {
+                spec.property("agreement", Consensus.agreement());
+                spec.step("irrevocability", Consensus.irrevocability());
+            }
+        }
+    }
+
+    @Test
+    void agreement_without_validity_gets_that_warning_too() {
+        group.sharesInputs = true;
+
+        start(Protocol.of(Veto::new));
+
+        assertThat(warningsOfP0()).singleElement().asString().startsWith("p0 shares proposals");
+    }
+
     @Test
     void a_consensus_shares_proposals_without_a_warning() {
         group.sharesInputs = true;
