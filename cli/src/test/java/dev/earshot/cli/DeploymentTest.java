@@ -275,6 +275,16 @@ class DeploymentTest {
         assertThat(alone.exit()).isEqualTo(exit);
     }
 
+    @Test
+    void a_worker_needs_tls_even_on_loopback() throws IOException {
+        Loopback.write(folder, 1, "");
+
+        Ran refused = earshot("worker group.conf p0");
+
+        assertThat(refused.err()).contains("any user of this machine", "add a section tls, or give --insecure");
+        assertThat(refused.exit()).isEqualTo(3);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         jurnal = x | group.conf: 7: unknown key 'jurnal'; did you mean journal?

@@ -1,6 +1,7 @@
 package dev.earshot.cli.deploy;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Command;
@@ -11,7 +12,9 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.worker.Worker;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Endpoint;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -46,11 +49,17 @@ public final class WorkerCommand implements Command {
     public Exit run(Console console) throws InterruptedException {
         GroupConfig group = file.read(console);
         Endpoint own = group.members().get(group.indexOf(process));
+        Optional<Tls> tls = group.tls(process, file.insecure.allowed, notice -> {});
+        if (tls.isEmpty() && !file.insecure.allowed) {
+            throw new InputException(
+                    "the group '" + group.name() + "' has no TLS, so any user of this machine could make"
+                            + " the worker read your files and run code; add a section tls, or give --insecure");
+        }
         Consumer<String> notices = what -> console.err().println(process + " " + what);
         try (Worker worker = new Worker(
                 group,
                 process,
-                group.tls(process, file.insecure.allowed, notice -> {}),
+                tls,
                 new Models(file.classesWithProtocol(console, group).loader(), console.directory()),
                 threads)) {
             notices.accept("is up as a worker at " + own.host() + ":" + own.clientPort() + ", with "
