@@ -156,6 +156,24 @@ class LogClientTest {
     }
 
     @Test
+    void a_client_may_reuse_the_array_of_a_command(@TempDir Path folder) throws IOException {
+        start(group(folder, 1, ""), count -> {});
+        ReplicatedLog<ConcatenatingMachine> log = hosts.get(0).open("text", new ConcatenatingMachine());
+        LogClient client = kept(LogClient.connect(List.of(hosts.get(0).address()), "text"));
+        String letters = "abcdefghijklmnopqrstuvwxyz";
+        byte[] buffer = new byte[1];
+
+        List<CompletableFuture<?>> answers = new ArrayList<>();
+        for (byte letter : ConcatenatingMachine.bytes(letters)) {
+            buffer[0] = letter;
+            answers.add(client.append(buffer));
+        }
+        answers.forEach(CompletableFuture::join);
+
+        assertThat(Logs.text(log)).isEqualTo(letters);
+    }
+
+    @Test
     @Tag("slow")
     void commands_whose_answers_are_lost_with_their_member_are_applied_once(@TempDir Path folder) throws IOException {
         AtomicBoolean hasFailed = new AtomicBoolean();

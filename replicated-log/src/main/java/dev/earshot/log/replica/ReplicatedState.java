@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
@@ -140,7 +139,7 @@ public final class ReplicatedState {
 
     private byte[] command(byte[] command) {
         try {
-            return Objects.requireNonNullElse(application.apply(command), EMPTY);
+            return application.apply(command);
         } catch (Throwable e) {
             throw new ReplicaHaltException("the state machine failed on the command with index " + (index + 1), e);
         }
