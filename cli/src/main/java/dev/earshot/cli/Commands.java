@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
             "  4  internal error",
             "",
             "The manual is in share/doc/earshot of the installation, by default under ~/.local.",
-            "Open html/index.html there, or docs/README.md."
+            "Open docs/README.md there."
         })
 final class Commands {
     /** The options that are answered without any command. */

@@ -57,7 +57,7 @@ class LogAdmissionTest {
 
     @Test
     @Tag("slow")
-    void a_protocol_with_unchecked_claims_is_served_as_not_proved_unless_a_stated_one_is_refuted() throws Exception {
+    void a_protocol_with_unchecked_claims_begins_a_log_only_on_request() throws Exception {
         String source = """
                 import dev.earshot.specs.*;
                 public final class Own<V> extends DecidingProcess<V, V> {
@@ -85,9 +85,14 @@ class LogAdmissionTest {
             assertThat(Ran.in(folder, serve).both()).contains("REFUTED  Own.agreement", "--allow-refuted");
 
             Javac.compiled(folder, "Own", source.replace("RULE", "n() == 1"));
-            assertThat(Ran.in(folder, serve).err())
-                    .contains("warning: Own is not proved", "p0 has the fast paths: none");
-            assertThat(folder.resolve("data/p0-log")).isNotEmptyDirectory();
+            assertThat(Ran.in(folder, serve).err()).contains("error: Own is not proved", "give --allow-unproved");
+            assertThat(folder.resolve("data")).doesNotExist();
+            for (String flag : new String[] {" --allow-unproved", ""}) {
+                assertThat(Ran.in(folder, (String.join(" ", serve) + flag).split(" "))
+                                .err())
+                        .contains("warning: Own is not proved", "p0 has the fast paths: none");
+                assertThat(folder.resolve("data/p0-log")).isNotEmptyDirectory();
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.log.admission.LogProtocolAdmission;
+import dev.earshot.cli.log.admission.LogProtocolAdmission.Use;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
@@ -87,6 +88,9 @@ final class ServeCommand implements Command {
     @Mixin
     LogProtocolAdmission admission = new LogProtocolAdmission();
 
+    @Option(names = "--allow-unproved", description = "Begin a new log even with a protocol that verify leaves open.")
+    boolean allowsUnproved;
+
     @Mixin
     Help help = new Help();
 
@@ -97,8 +101,9 @@ final class ServeCommand implements Command {
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
         if (group.code().protocol().isPresent()) {
-            Optional<SlotProtocol> admitted =
-                    admission.admit(console, file.protocol(console, group), LogInternals.hasStore(group, member));
+            Use ifNew = allowsUnproved ? Use.UNPROVED_LOG : Use.NEW_LOG;
+            Use use = LogInternals.hasStore(group, member) ? Use.STORED_LOG : ifNew;
+            Optional<SlotProtocol> admitted = admission.admit(console, file.protocol(console, group), use);
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;
             }

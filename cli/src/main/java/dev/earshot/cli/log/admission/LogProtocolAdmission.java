@@ -1,6 +1,7 @@
 package dev.earshot.cli.log.admission;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.verify.PreflightVerification;
 import dev.earshot.log.slot.SlotProtocol;
@@ -18,16 +19,27 @@ public final class LogProtocolAdmission {
     @Option(names = "--allow-refuted", description = "Begin a new log even with a protocol that verify refutes.")
     boolean allowsRefuted;
 
+    /** What the protocol is to run. */
+    public enum Use {
+        /** Runs in virtual time, which lose nobody's writes. */
+        EXPERIMENT,
+        /** A new log, which needs a proof. */
+        NEW_LOG,
+        /** A new log, for which the user does without a proof. */
+        UNPROVED_LOG,
+        /** A log that has decided slots before, which have to stay readable. */
+        STORED_LOG
+    }
+
     /** For picocli. */
     public LogProtocolAdmission() {}
 
     /**
      * The protocol with the fast paths that it has earned; empty if it is refuted and must not run.
      *
-     * @param hasStore whether it has decided slots before, which have to stay readable
+     * @throws InputException if it is not proved, and the use needs a proof
      */
-    public Optional<SlotProtocol> admit(Console console, Protocol<?> protocol, boolean hasStore)
-            throws InterruptedException {
+    public Optional<SlotProtocol> admit(Console console, Protocol<?> protocol, Use use) throws InterruptedException {
         SlotProtocol slots = SlotProtocol.of(protocol);
         Exit verdict = protocol.spec().given().isEmpty() && isProvedInTheBuild(protocol) ? Exit.HOLDS : Exit.UNDECIDED;
         try {
@@ -46,11 +58,15 @@ public final class LogProtocolAdmission {
             // a store has to open even where the solver does not load
             console.err().println("warning: the verifier cannot run on " + protocol.name() + ": " + e.getMessage());
         }
-        if (verdict == Exit.REFUTED && !hasStore && !allowsRefuted) {
+        if (verdict == Exit.REFUTED && use != Use.STORED_LOG && !allowsRefuted) {
             console.out()
                     .println("REFUTED: a run breaks a claim of " + protocol.name()
                             + ", so no log is started with it; fix it, or give --allow-refuted");
             return Optional.empty();
+        }
+        if (verdict != Exit.HOLDS && use == Use.NEW_LOG && !allowsRefuted) {
+            throw new InputException(protocol.name() + " is not proved, so members may disagree and lose writes;"
+                    + " earshot verify says why; to begin a log with it anyway, give --allow-unproved");
         }
         if (verdict != Exit.HOLDS) {
             console.err()

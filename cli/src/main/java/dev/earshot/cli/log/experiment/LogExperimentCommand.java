@@ -8,6 +8,7 @@ import dev.earshot.cli.console.Screen;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.log.admission.LogProtocolAdmission;
+import dev.earshot.cli.log.admission.LogProtocolAdmission.Use;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -141,7 +142,7 @@ public final class LogExperimentCommand implements Command {
         Map<String, String> likes = new LinkedHashMap<>();
         for (String name : protocols.keySet().stream().skip(1).toList()) {
             Optional<SlotProtocol> admitted = admission.admit(
-                    console, Objects.requireNonNull(protocols.get(name)).protocol(), false);
+                    console, Objects.requireNonNull(protocols.get(name)).protocol(), Use.EXPERIMENT);
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;
             }
