@@ -40,7 +40,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
     <junit.version>5.14.5</junit.version>
     <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <!-- "exports" would warn of each nullness annotation; ApiTest checks what signatures reach -->
