@@ -9,7 +9,6 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
-import dev.earshot.verifier.logic.formula.walk.TermMemo;
 import dev.earshot.verifier.logic.quorums.ProcessSet;
 import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import java.util.List;
@@ -26,9 +25,6 @@ public final class Thresholds {
     public static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
     public static final Term ALL = Terms.le(Terms.n(), COUNT);
 
-    /** A lemma spells its threshold out, and a test of k nodes that shares its parts may then have 2^k. */
-    private static final int MOST_NODES = 10_000;
-
     private Thresholds() {}
 
     /**
@@ -38,21 +34,11 @@ public final class Thresholds {
     public static List<Term> of(Set<QuorumSystem> systems) {
         return systems.stream()
                 .flatMap(whole -> whole.test().operands(Operator.AND).stream())
-                .filter(it -> !QuorumSystem.isFixed(it) && nodes(it, new TermMemo<>()) <= MOST_NODES)
+                .filter(it -> !QuorumSystem.isFixed(it))
                 .filter(it -> new QuorumSystem(it).readsPositions()
                         || it.operands(Operator.OR).size() > 1)
                 .map(Thresholds::withSizes)
                 .toList();
-    }
-
-    /** The size of the term as a tree. */
-    private static double nodes(Term term, TermMemo<Double> known) {
-        List<Term> parts = term instanceof Apply apply
-                ? apply.arguments()
-                : term instanceof Bind bind ? List.of(bind.body()) : List.of();
-        return known.of(
-                term,
-                any -> 1 + parts.stream().mapToDouble(it -> nodes(it, known)).sum());
     }
 
     private static Term withSizes(Term term) {

@@ -30,6 +30,9 @@ public record QuorumSystem(Term test) {
     /** Stands for membership in the set. */
     public static final Function MEMBER = Function.of("member", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
 
+    /** Lemmas and laws spell a test out, and one of k nodes that shares its parts may then have 2^k. */
+    private static final int MOST_NODES = 10_000;
+
     private static final Var ANY = Var.fresh("e", Sort.PID);
     private static final ProcessSet MEMBERS = new ProcessSet(ANY, Terms.apply(MEMBER, ANY));
 
@@ -57,7 +60,20 @@ public record QuorumSystem(Term test) {
     /** Whether the formula can be the test of a system. */
     static boolean isTest(Term formula) {
         Set<Function> read = Rewriting.functions(formula);
-        return formula.free().isEmpty() && read.remove(MEMBER) && read.stream().allMatch(QuorumSystem::isFixed);
+        return formula.free().isEmpty()
+                && read.remove(MEMBER)
+                && read.stream().allMatch(QuorumSystem::isFixed)
+                && nodes(formula, new TermMemo<>()) <= MOST_NODES;
+    }
+
+    /** The size of the term as a tree. */
+    private static double nodes(Term term, TermMemo<Double> known) {
+        List<Term> parts = term instanceof Apply apply
+                ? apply.arguments()
+                : term instanceof Bind bind ? List.of(bind.body()) : List.of();
+        return known.of(
+                term,
+                any -> 1 + parts.stream().mapToDouble(it -> nodes(it, known)).sum());
     }
 
     /** That the set is a quorum. */

@@ -30,10 +30,21 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SameFormula {
+    /** Enough for all cases of twelve atoms. Formulas that are written alike need far fewer. */
+    private static final int MOST_SPLITS = 1 << 12;
+
+    private int splits;
+
     private SameFormula() {}
 
     /** Whether the terms have the same value in every structure, for all values of their free variables. */
     static boolean holds(Term a, Term b) {
+        SameFormula check = new SameFormula();
+        // a comparison that the budget has ended may have misled those around it
+        return check.same(a, b) && check.splits <= MOST_SPLITS;
+    }
+
+    private boolean same(Term a, Term b) {
         if (a.equals(b)) {
             return true;
         }
@@ -49,7 +60,7 @@ final class SameFormula {
                 && isConnective(a)) {
             Term left = equation.argument(0);
             Term right = equation.argument(1);
-            return holds(a, Terms.and(Terms.le(left, right), Terms.le(right, left)));
+            return same(a, Terms.and(Terms.le(left, right), Terms.le(right, left)));
         }
         Set<Term> atoms = new LinkedHashSet<>();
         Set<Term> seen = new HashSet<>();
@@ -60,15 +71,16 @@ final class SameFormula {
                 .filter(it -> !Rewriting.contains(it, Bind.class::isInstance))
                 .findFirst();
         if (plain.isPresent()) {
-            return Stream.of(true, false)
-                    .allMatch(value -> holds(given(a, plain.get(), value), given(b, plain.get(), value)));
+            return ++splits <= MOST_SPLITS
+                    && Stream.of(true, false)
+                            .allMatch(value -> same(given(a, plain.get(), value), given(b, plain.get(), value)));
         }
         Map<Term, Term> letters = letters(atoms);
-        return !letters.isEmpty() && holds(withLetters(a, letters), withLetters(b, letters));
+        return !letters.isEmpty() && same(withLetters(a, letters), withLetters(b, letters));
     }
 
     /** A new variable for each atom, the same for those that are alike, and its negation for those that are opposite. */
-    private static Map<Term, Term> letters(Set<Term> atoms) {
+    private Map<Term, Term> letters(Set<Term> atoms) {
         Map<Term, Term> letters = new LinkedHashMap<>();
         for (Term atom : atoms) {
             Term letter = letters.entrySet().stream()
@@ -115,11 +127,11 @@ final class SameFormula {
     }
 
     /** The term where a plain atom has this value, wherever no binder gives one of its variables another meaning. */
-    private static Term given(Term term, Term atom, boolean value) {
+    private Term given(Term term, Term atom, boolean value) {
         return given(term, atom, value, new TermMemo<>());
     }
 
-    private static Term given(Term term, Term atom, boolean value, TermMemo<Term> done) {
+    private Term given(Term term, Term atom, boolean value, TermMemo<Term> done) {
         if (isWritten(term, atom) || (term.sort() == Sort.BOOL && isWritten(Terms.not(term), atom))) {
             return Literal.of(isWritten(term, atom) == value);
         }
@@ -140,11 +152,11 @@ final class SameFormula {
     }
 
     /** Whether the term is this plain atom, perhaps with its operands in another order. */
-    private static boolean isWritten(Term term, Term atom) {
+    private boolean isWritten(Term term, Term atom) {
         return term.free().equals(atom.free()) && areAlike(term, atom);
     }
 
-    private static boolean areOpposite(Term a, Term b) {
+    private boolean areOpposite(Term a, Term b) {
         if (a instanceof Bind one && b instanceof Bind other) {
             return one.binder() != other.binder() && haveBodies(one, other, Terms::not);
         }
@@ -152,7 +164,7 @@ final class SameFormula {
     }
 
     /** Whether the same operation is applied to equivalent operands. */
-    private static boolean areAlike(Term a, Term b) {
+    private boolean areAlike(Term a, Term b) {
         if (a.equals(b)) {
             return true;
         }
@@ -166,21 +178,21 @@ final class SameFormula {
             return false;
         }
         if (!one.is(Operator.ADD) && !one.is(Operator.EQ)) {
-            return IntStream.range(0, one.arity()).allMatch(i -> holds(one.argument(i), other.argument(i)));
+            return IntStream.range(0, one.arity()).allMatch(i -> same(one.argument(i), other.argument(i)));
         }
         List<Term> unmatched = new ArrayList<>(other.arguments());
         for (Term operand : one.arguments()) {
-            unmatched.stream().filter(it -> holds(operand, it)).findFirst().ifPresent(unmatched::remove);
+            unmatched.stream().filter(it -> same(operand, it)).findFirst().ifPresent(unmatched::remove);
         }
         return unmatched.isEmpty();
     }
 
-    private static boolean haveBodies(Bind one, Bind other, UnaryOperator<Term> change) {
+    private boolean haveBodies(Bind one, Bind other, UnaryOperator<Term> change) {
         List<Var> fresh = one.variables().stream().map(Var::renewed).toList();
         return fresh.stream()
                         .map(Var::sort)
                         .toList()
                         .equals(other.variables().stream().map(Var::sort).toList())
-                && holds(change.apply(Rewriting.instantiate(one, fresh)), Rewriting.instantiate(other, fresh));
+                && same(change.apply(Rewriting.instantiate(one, fresh)), Rewriting.instantiate(other, fresh));
     }
 }

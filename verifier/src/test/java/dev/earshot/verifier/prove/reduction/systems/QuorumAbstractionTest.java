@@ -24,8 +24,10 @@ import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
+import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
+import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
@@ -42,6 +44,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -182,5 +185,25 @@ class QuorumAbstractionTest {
             }
         }
         assertThat(same).isGreaterThanOrEqualTo(12);
+    }
+
+    @Test
+    void the_comparison_gives_up_on_formulas_with_too_many_cases() {
+        List<Term> atoms = IntStream.range(0, 40)
+                .<Term>mapToObj(i -> Var.fresh("a" + i, Sort.BOOL))
+                .toList();
+
+        assertThat(haveSameParity(atoms.subList(0, 8))).isTrue();
+        assertThat(haveSameParity(atoms)).isFalse();
+    }
+
+    private static boolean haveSameParity(List<Term> atoms) {
+        Term forwards = Literal.FALSE;
+        Term backwards = Literal.FALSE;
+        for (int i = 0; i < atoms.size(); i++) {
+            forwards = Terms.ite(atoms.get(i), Terms.not(forwards), forwards);
+            backwards = Terms.ite(atoms.get(atoms.size() - 1 - i), Terms.not(backwards), backwards);
+        }
+        return SameFormula.holds(forwards, backwards);
     }
 }
