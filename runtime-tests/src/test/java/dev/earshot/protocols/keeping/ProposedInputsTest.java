@@ -92,6 +92,29 @@ class ProposedInputsTest {
         }
     }
 
+    /** It is equal only to itself. */
+    static final class Token implements Comparable<Token> {
+        final List<String> names = new ArrayList<>(List.of("a"));
+
+        @Override
+        public int compareTo(Token other) {
+            return Integer.compare(System.identityHashCode(this), System.identityHashCode(other));
+        }
+    }
+
+    @Test
+    void a_value_without_an_equal_copy_is_decided_itself() {
+        Token token = new Token();
+        try (Group<Token, Token> group =
+                Group.of(3, Protocol.of(LastVoting<Token>::new)).start()) {
+            assertThat(group.propose(List.of(token, token, token))
+                            .toCompletableFuture()
+                            .join()
+                            .value())
+                    .isSameAs(token);
+        }
+    }
+
     @Test
     void so_does_a_group() {
         try (Group<List<Integer>, Integer> group =

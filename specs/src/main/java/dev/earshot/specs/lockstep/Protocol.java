@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -510,7 +511,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Deep copies of the inputs. That includes values of a type parameter, which processes share.
+     * Deep copies of the inputs, so that the caller may change the originals.
      *
      * @hidden
      */
@@ -518,9 +519,19 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     public List<?> copiesOfInputs(List<?> values) {
         Object[] copies = values.toArray();
         for (int p = 0; p < copies.length; p++) {
-            copies[p] = ownership == null ? DeepCopier.tree(copies[p], null) : ownership.copy(copies[p], null);
+            copies[p] = ownership == null ? equalCopy(copies[p]) : ownership.copy(copies[p], null);
         }
         return Arrays.asList(copies);
+    }
+
+    /** A value of a type parameter means what its {@code equals} says. One that has no equal copy stands for itself. */
+    private static Object equalCopy(Object value) {
+        try {
+            Object copy = DeepCopier.tree(value, null);
+            return Objects.equals(copy, value) ? copy : value;
+        } catch (ProtocolException uncopyable) {
+            return value;
+        }
     }
 
     private void equip(ProcessHost<?> host) {
