@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,11 +47,17 @@ class LogAdmissionTest {
 
             assertThat(refused.exit()).as(refused.both()).isEqualTo(1);
             assertThat(refused.both()).contains("REFUTED  Own.agreement", "--allow-refuted");
+            assertThat(Ran.in(folder, "log restore group.conf backup --classpath classes".split(" "))
+                            .err())
+                    .contains("error: nothing is restored, since Own is refuted");
             assertThat(folder.resolve("data")).doesNotExist();
+            Files.writeString(
+                    Files.createDirectories(folder.resolve("data/p0-log")).resolve(".gitignore"), "*");
+            assertThat(Ran.in(folder, serve.split(" ")).exit()).isEqualTo(1);
             for (String flag : new String[] {" --allow-refuted", ""}) {
                 assertThat(Ran.in(folder, (serve + flag).split(" ")).err())
                         .contains("warning: Own is refuted", "p0 has the fast paths: none", ":" + taken.getLocalPort());
-                assertThat(folder.resolve("data/p0-log")).isNotEmptyDirectory();
+                assertThat(folder.resolve("data/p0-log/meta")).exists();
             }
         }
     }

@@ -5,9 +5,11 @@ import dev.earshot.log.net.TlsHandshakeExecutor;
 import dev.earshot.log.ports.MemberHealth;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.log.store.DiskStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.specs.api.Internal;
 import io.netty.channel.Channel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -44,11 +46,10 @@ public final class LogInternals {
         builder.protocol = protocol;
     }
 
-    /** Whether the member has stored anything in its folder. */
+    /** Whether the member has a store in its folder. */
     public static boolean hasStore(GroupConfig group, String member) {
         return group.journal()
-                .map(all -> all.resolve(member + "-log").toFile().listFiles(file -> file.isFile() && file.length() > 0))
-                .filter(files -> files.length > 0)
+                .filter(all -> Files.exists(all.resolve(member + "-log").resolve(DiskStore.MANIFEST)))
                 .isPresent();
     }
 

@@ -1,6 +1,9 @@
 package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.log.admission.LogProtocolAdmission;
+import dev.earshot.cli.log.admission.LogProtocolAdmission.Use;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
@@ -8,6 +11,7 @@ import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.service.kv.KeyValueStore;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +27,18 @@ abstract class NewGroupCommand extends Question {
 
     abstract LogAdmin.Report write(Console console, LogAdmin admin);
 
+    /** Throws if the group must not have this protocol. */
+    void admit(Console console, Protocol<?> protocol) throws InterruptedException {}
+
     @Override
-    protected final Answer answer(Console console) {
+    protected final Answer answer(Console console) throws InterruptedException {
         GroupConfig group = file.read(console);
         LogHost.Builder builder = LogHost.builder();
-        group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group)));
+        if (group.code().protocol().isPresent()) {
+            Protocol<?> protocol = file.protocol(console, group);
+            admit(console, protocol);
+            builder.protocol(protocol);
+        }
         return LogCheckCommand.describe(write(console, LogAdmin.of(builder, group)));
     }
 
@@ -40,6 +51,17 @@ abstract class NewGroupCommand extends Question {
     static final class Restore extends NewGroupCommand {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE", description = "A backup of each log.")
         List<Path> backups = new ArrayList<>();
+
+        @Mixin
+        LogProtocolAdmission admission = new LogProtocolAdmission();
+
+        /** A backup has no protocol, so this may be the first log of that one. */
+        @Override
+        void admit(Console console, Protocol<?> protocol) throws InterruptedException {
+            if (admission.admit(console, protocol, Use.NEW_LOG).isEmpty()) {
+                throw new InputException("nothing is restored, since " + protocol.name() + " is refuted");
+            }
+        }
 
         @Override
         LogAdmin.Report write(Console console, LogAdmin admin) {

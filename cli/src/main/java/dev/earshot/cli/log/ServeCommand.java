@@ -88,9 +88,6 @@ final class ServeCommand implements Command {
     @Mixin
     LogProtocolAdmission admission = new LogProtocolAdmission();
 
-    @Option(names = "--allow-unproved", description = "Begin a new log even with a protocol that verify leaves open.")
-    boolean allowsUnproved;
-
     @Mixin
     Help help = new Help();
 
@@ -101,8 +98,7 @@ final class ServeCommand implements Command {
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
         if (group.code().protocol().isPresent()) {
-            Use ifNew = allowsUnproved ? Use.UNPROVED_LOG : Use.NEW_LOG;
-            Use use = LogInternals.hasStore(group, member) ? Use.STORED_LOG : ifNew;
+            Use use = LogInternals.hasStore(group, member) ? Use.STORED_LOG : Use.NEW_LOG;
             Optional<SlotProtocol> admitted = admission.admit(console, file.protocol(console, group), use);
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;

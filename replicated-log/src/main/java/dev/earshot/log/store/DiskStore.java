@@ -25,6 +25,9 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     /** The default size of a segment, in bytes. */
     public static final long SEGMENT_BYTES = 64 << 20;
 
+    /** The file that each store has. */
+    public static final String MANIFEST = StoreManifest.FILE;
+
     /** With this many bytes in the filling block, {@link #append} waits for the disk. */
     static final int UNSYNCED = 14 << 20;
 

@@ -19,14 +19,15 @@ public final class LogProtocolAdmission {
     @Option(names = "--allow-refuted", description = "Begin a new log even with a protocol that verify refutes.")
     boolean allowsRefuted;
 
+    @Option(names = "--allow-unproved", description = "Begin a new log even with a protocol that verify leaves open.")
+    boolean allowsUnproved;
+
     /** What the protocol is to run. */
     public enum Use {
         /** Runs in virtual time, which lose nobody's writes. */
         EXPERIMENT,
         /** A new log, which needs a proof. */
         NEW_LOG,
-        /** A new log, for which the user does without a proof. */
-        UNPROVED_LOG,
         /** A log that has decided slots before, which have to stay readable. */
         STORED_LOG
     }
@@ -64,7 +65,7 @@ public final class LogProtocolAdmission {
                             + ", so no log is started with it; fix it, or give --allow-refuted");
             return Optional.empty();
         }
-        if (verdict != Exit.HOLDS && use == Use.NEW_LOG && !allowsRefuted) {
+        if (verdict != Exit.HOLDS && use == Use.NEW_LOG && !allowsRefuted && !allowsUnproved) {
             throw new InputException(protocol.name() + " is not proved, so members may disagree and lose writes;"
                     + " earshot verify says why; to begin a log with it anyway, give --allow-unproved");
         }
