@@ -127,6 +127,15 @@ class ProjectLibrariesTest {
     }
 
     @Tag("medium")
+    @Test
+    void the_installed_command_runs_the_catalogue_in_a_project_with_libraries() {
+        assertExit(0, sample(project, "One"));
+        forget_the_script();
+
+        assertExit(0, sample(project, "OneThirdRule"));
+    }
+
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"One", ONE})
     void each_command_asks_the_build_once_since_any_file_may_choose_the_library(String name) throws IOException {

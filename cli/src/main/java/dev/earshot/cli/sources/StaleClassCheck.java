@@ -96,10 +96,7 @@ public final class StaleClassCheck {
         // the cache has copies of the sources beside their classes
         loose.values().removeIf(found -> found.stream().allMatch(source -> source.startsWith(console.caches())));
         // Earshot's own classes may be on the path too
-        loose.keySet()
-                .removeIf(used -> ClassOrigin.location(used)
-                        .filter(ProjectLibraries.ofEarshot()::contains)
-                        .isPresent());
+        loose.keySet().removeIf(StaleClassCheck::isOfEarshot);
         if (!loose.isEmpty()) {
             LooseClassCheck.doubt(type, loose, places, console).ifPresent(doubt -> {
                 throw new InputException(doubt);
@@ -111,6 +108,12 @@ public final class StaleClassCheck {
             });
         }
         project.ifPresent(it -> checkUnlessJustBuilt(type, it, !projects.isEmpty()));
+    }
+
+    private static boolean isOfEarshot(Class<?> type) {
+        return ClassOrigin.location(type)
+                .filter(ProjectLibraries.ofEarshot()::contains)
+                .isPresent();
     }
 
     private void checkUnlessJustBuilt(Class<?> type, Project own, boolean usesClasses) {
@@ -130,7 +133,9 @@ public final class StaleClassCheck {
                             + ProjectClassCheck.compilation(own, console) + ", or to use it give --classpath "
                             + shown(place.get()));
         }
-        if (usesClasses || libraries.exceedsEarshot()) {
+        if (usesClasses
+                || (libraries.exceedsEarshot()
+                        && !CodeIdentity.classes(type).stream().allMatch(StaleClassCheck::isOfEarshot))) {
             BuildDependence.refuse(type, named, own, console);
         }
     }
