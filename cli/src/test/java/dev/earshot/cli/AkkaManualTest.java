@@ -56,8 +56,8 @@ class AkkaManualTest {
                 .sharingProposals()
                 .create("orders", 3, process);
         var backoff = SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30), 0.2);
-        ActorRef<Command<String, String>> member =
-                context.spawn(Behaviors.supervise(behavior).onFailure(backoff), "orders", MemberBehavior.props());
+        ActorRef<Command<String, String>> member = context.spawn(
+                Behaviors.supervise(behavior).onFailure(backoff), "orders-" + process, MemberBehavior.props());
         // endregion
         return member;
     }

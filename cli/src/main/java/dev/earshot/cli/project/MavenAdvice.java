@@ -79,7 +79,8 @@ final class MavenAdvice {
                     hasVerifier
                             ? "\nWithout the plugin, a false claim may pass: this pom does not name Surefire 3, and Surefire 2"
                                     + "\nskips the tests of JUnit 5.12 and later without failing.\n"
-                            : "\nThen mvn test proves every algorithm in src/main, and fails if a claim does not hold.\n");
+                            : "\nThen mvn test proves every algorithm in src/main, and fails if a claim does not hold."
+                                    + "\nIt also fails if there is none, so leave the plugin out until you have one.\n");
         }
         if (!provesInTests && root.has("modules")) {
             text.append(modulesOfOtherParents());
