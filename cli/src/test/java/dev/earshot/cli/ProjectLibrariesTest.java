@@ -132,7 +132,7 @@ class ProjectLibrariesTest {
         assertExit(0, sample(project, "One"));
         forget_the_script();
 
-        assertExit(0, sample(project, "OneThirdRule"));
+        assertThat(sample(project, "OneThirdRule").out()).contains("from the catalogue", "refuted=0");
     }
 
     @Tag("medium")

@@ -36,7 +36,7 @@ final class GradleAdvice {
             String apply = (isKotlin ? "apply(from = \"$rootDir/" : "apply(from: \"$rootDir/") + SCRIPT + "\")";
             return text + atEnd(build, apply)
                     + "\nThen gradle test proves every algorithm in src/main, and fails if a claim does not hold."
-                    + "\nIt also fails if there is none, so leave that line out until you have one.\n";
+                    + "\nIt also fails if there is none, unless you set earshot.skip.\n";
         }
         if (!scripts.contains("showStandardStreams")) {
             String tests = isKotlin ? "tasks.withType<Test>()" : "tasks.withType(Test)";

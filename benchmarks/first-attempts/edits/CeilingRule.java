@@ -1,0 +1,78 @@
+// A modified copy of OneThirdRule from Earshot 0.10.0, Apache License 2.0.
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import java.util.List;
+
+/**
+ * OneThirdRule, changed: the threshold is computed in one method, as two thirds of n rounded up.
+ *
+ * @param <V> the values
+ */
+public final class CeilingRule<V extends Comparable<V>> extends DecidingProcess<V, V> {
+    V x;
+
+    @Override
+    protected void init(V input) {
+        x = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Vote());
+    }
+
+    int quorum() {
+        return (2 * n() + 2) / 3;
+    }
+
+    final class Vote extends Round<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            out.broadcast(x);
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            if (in.size() < quorum()) {
+                return;
+            }
+            x = in.smallestMostOften();
+            if (in.countOf(x) >= quorum()) {
+                decide(x);
+            }
+        }
+
+        /**
+         * Closes early only on a decision. Closing on any two thirds would be as safe, but then processes would hear of
+         * different sets for ever and might never come to hold one value.
+         */
+        @Override
+        public boolean enough(Mailbox<V> in) {
+            return in.isComplete() || in.size() >= quorum() && in.countOf(in.smallestMostOften()) >= quorum();
+        }
+    }
+
+    static final class Claims<V extends Comparable<V>> implements Specification<CeilingRule<V>> {
+        @Override
+        public void specify(Spec<CeilingRule<V>> spec) {
+            spec.invariant(
+                    "a decision has two thirds behind it",
+                    g -> g.forAll(p -> !p.decided() || g.count(q -> q.x.equals(p.decision())) >= p.quorum()));
+            Consensus.claim(spec, p -> p.x);
+            spec.reachable("one decides before another", Consensus.someDecided());
+            spec.termination("all decide after two good rounds")
+                    .when(PerRound.uniformMoreThan(2, 3))
+                    .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
+                    .when(PerRound.moreThan(2, 3))
+                    .then("all have decided", Consensus.allDecided())
+                    .tolerates("fewer than n/3");
+            spec.decidesByMajority();
+        }
+    }
+}

@@ -1,0 +1,74 @@
+// A modified copy of OneThirdRule from Earshot 0.10.0, Apache License 2.0.
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import java.util.List;
+
+/**
+ * OneThirdRule, changed: a majority heard suffices to adopt a value; a decision still needs more than two thirds.
+ *
+ * @param <V> the values
+ */
+public final class QuickAdoptRule<V extends Comparable<V>> extends DecidingProcess<V, V> {
+    V x;
+
+    @Override
+    protected void init(V input) {
+        x = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Vote());
+    }
+
+    final class Vote extends Round<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            out.broadcast(x);
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            if (!in.isMajority()) {
+                return;
+            }
+            x = in.smallestMostOften();
+            if (3 * in.countOf(x) > 2 * n()) {
+                decide(x);
+            }
+        }
+
+        /**
+         * Closes early only on a decision. Closing on any two thirds would be as safe, but then processes would hear of
+         * different sets for ever and might never come to hold one value.
+         */
+        @Override
+        public boolean enough(Mailbox<V> in) {
+            return in.isComplete() || 3 * in.size() > 2 * n() && 3 * in.countOf(in.smallestMostOften()) > 2 * n();
+        }
+    }
+
+    static final class Claims<V extends Comparable<V>> implements Specification<QuickAdoptRule<V>> {
+        @Override
+        public void specify(Spec<QuickAdoptRule<V>> spec) {
+            spec.invariant(
+                    "a decision has two thirds behind it",
+                    g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));
+            Consensus.claim(spec, p -> p.x);
+            spec.reachable("one decides before another", Consensus.someDecided());
+            spec.termination("all decide after two good rounds")
+                    .when(PerRound.uniformMoreThan(1, 2))
+                    .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
+                    .when(PerRound.moreThan(2, 3))
+                    .then("all have decided", Consensus.allDecided())
+                    .tolerates("fewer than n/3");
+            spec.decidesByMajority();
+        }
+    }
+}
