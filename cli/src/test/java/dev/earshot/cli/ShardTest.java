@@ -318,6 +318,7 @@ class ShardTest {
                 "sample BenOr --n 3 --rounds 6000",
                 "simulate LastVoting --n 5 --loss 0.2 --delay lan --runs 700",
                 "experiment --set protocol=LastVoting,Paxos --set n=3,5 --set loss=0.1 --set timeout=10ms,40ms"
+                        + " --set rules=default"
             })
     void larger_studies_merge_for_many_numbers_of_shards(String command) throws IOException {
         assertThat(compared(command, "", 2, 7, 16).out()).startsWith("SAMPLED ");

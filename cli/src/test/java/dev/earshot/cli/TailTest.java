@@ -265,7 +265,7 @@ class TailTest {
     @Test
     @Tag("heavy")
     void a_search_comes_within_five_percent_of_a_grid_of_100_with_a_fifth_of_its_runs() throws IOException {
-        String study = LOSSY + " --set repetitions=100 --set random-numbers=shared";
+        String study = LOSSY + " --set repetitions=100 --set random-numbers=shared --set rules=default";
         String grid = IntStream.range(0, 100)
                 .mapToObj(i -> Math.round(12_000 * Math.pow(5000 / 12.0, i / 99.0)) + "us")
                 .collect(Collectors.joining(","));

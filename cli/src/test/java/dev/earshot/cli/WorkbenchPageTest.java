@@ -191,6 +191,8 @@ class WorkbenchPageTest {
                     .as("the verdicts after a visit to another algorithm")
                     .isNotEmpty();
 
+            String source = "src/tutorial/TwoThirdsVote.java";
+            Files.move(next.resolve(source), folder.resolve(source), StandardCopyOption.ATOMIC_MOVE);
             try (Stream<Path> files = Files.list(next.resolve("classes/tutorial"))) {
                 for (Path file : files.toList()) {
                     Files.move(

@@ -38,7 +38,8 @@ class LastingFaultsTest {
     private Path study(String protocol, String faults, String timeout, int runs) throws InterruptedException {
         Path out = folder.resolve(protocol + timeout);
         String text = "protocol: " + protocol
-                + "\ninstances: 20\nlimit: 10s\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: " + runs
+                + (faults.contains("limit:") ? "" : "\nlimit: 10s")
+                + "\ninstances: 20\nrandom-numbers: shared\nmonitor: 1%\nrepetitions: " + runs
                 + "\ntimeout: " + timeout + "\n" + faults.replace("; ", "\n") + "\n";
         ExperimentRunner.run(Toys.read(text), out, 1, (done, all, earlier) -> {});
         return out;
@@ -160,7 +161,8 @@ class LastingFaultsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "n: 7; crash: random(every 3s, lasting 10s)",
+                // a majority can be down for longer than ten seconds, and runs that reach the limit give no answer
+                "n: 7; crash: random(every 3s, lasting 10s); limit: 600s",
                 "n: 7; crash: random(every 3s, lasting 10s); load: rate(50/s)",
                 "pause: random(every 5s, lasting 50ms)",
                 "partition: random(every 1s, lasting 100ms)",

@@ -21,7 +21,7 @@ class InvariantsTest {
             replica/SlotWindow: canRun(number) && (: number <= state.slot + KEPT && (: outside the window
             replica/SlotWindow: recovered.remove(open.number): null: a vote is forgotten
             slot/SlotInstance: if (round < process.round()): if (round < 0): outside its round
-            slot/SlotInstance: decision != null || !process.enough: decision == null && !process.enough: after its decision
+            slot/SlotInstance: decision != null || !hasEnough: decision == null && !hasEnough: after its decision
             replica/Replica: tail.add(value);: ;: the kept slots
             replica/Snapshotter: Math.max(slot, of): of + 1: trimmed, and not applied
             """)
