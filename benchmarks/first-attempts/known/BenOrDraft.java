@@ -14,7 +14,11 @@ public final class BenOrDraft extends DecidingProcess<Boolean, Boolean> {
     enum Proposal { ZERO, ONE, UNSURE }
 
     @Parameter("1")
-    int t;
+    final int t;
+
+    public BenOrDraft(int t) {
+        this.t = t;
+    }
 
     boolean x;
     Proposal proposal = Proposal.UNSURE;

@@ -16,10 +16,15 @@ import java.util.List;
  */
 public final class BrachaBroadcastDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("1")
-    int f;
+    final int f;
 
     @Parameter("0")
-    int sender;
+    final int sender;
+
+    public BrachaBroadcastDraft(int f, int sender) {
+        this.f = f;
+        this.sender = sender;
+    }
 
     Integer payload;
     Integer echoed;

@@ -18,7 +18,11 @@ import java.util.Set;
  */
 public final class FloodSetDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("1")
-    int f;
+    final int f;
+
+    public FloodSetDraft(int f) {
+        this.f = f;
+    }
 
     Integer own;
     Set<Integer> seen;

@@ -13,7 +13,11 @@ import java.util.List;
 /** Phase King for n > 4t, with two rounds a phase (Berman and Garay, 1989; as in Attiya and Welch, section 5.2.5). */
 public final class PhaseKingDraft extends DecidingProcess<Boolean, Boolean> {
     @Parameter("1")
-    int t;
+    final int t;
+
+    public PhaseKingDraft(int t) {
+        this.t = t;
+    }
 
     boolean preference;
     boolean majority;

@@ -14,10 +14,15 @@ import java.util.List;
  */
 public final class SetAgreementDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("2")
-    int k;
+    final int k;
 
     @Parameter("1")
-    int f;
+    final int f;
+
+    public SetAgreementDraft(int k, int f) {
+        this.k = k;
+        this.f = f;
+    }
 
     int value;
 

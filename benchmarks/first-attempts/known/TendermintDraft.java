@@ -17,7 +17,11 @@ public final class TendermintDraft extends CoordinatedProcess<Integer, Integer> 
     record Proposal(int value, int validRound) {}
 
     @Parameter("1")
-    int f;
+    final int f;
+
+    public TendermintDraft(int f) {
+        this.f = f;
+    }
 
     int block;
     Integer lockedValue;

@@ -11,7 +11,11 @@ public final class ApproximateAgreementDraft extends DecidingProcess<Integer, In
     static final int STEPS = 4;
 
     @Parameter("t")
-    int t = 1;
+    final int t;
+
+    public ApproximateAgreementDraft(int t) {
+        this.t = t;
+    }
 
     int input;
     int x;

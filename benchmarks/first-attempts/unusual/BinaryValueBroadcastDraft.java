@@ -11,7 +11,11 @@ public final class BinaryValueBroadcastDraft extends RoundProcess<Boolean, Boole
     record Bits(boolean zero, boolean one) {}
 
     @Parameter("t")
-    int t = 1;
+    final int t;
+
+    public BinaryValueBroadcastDraft(int t) {
+        this.t = t;
+    }
 
     boolean input;
     boolean sentZero, sentOne;

@@ -5,7 +5,11 @@ import java.util.List;
 /** Double-echo reliable broadcast (Bracha, "Asynchronous Byzantine Agreement Protocols", 1987). The sender is p0. */
 public final class BrachaBroadcastDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("f")
-    int f = 1;
+    final int f;
+
+    public BrachaBroadcastDraft(int f) {
+        this.f = f;
+    }
 
     Integer message;
     Integer echo;

@@ -8,7 +8,11 @@ import java.util.List;
  */
 public final class ConditionBasedDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("f")
-    int f = 1;
+    final int f;
+
+    public ConditionBasedDraft(int f) {
+        this.f = f;
+    }
 
     Integer x;
     Integer estimate;

@@ -9,7 +9,11 @@ public final class DecentralizedCommitDraft extends DecidingProcess<Boolean, Boo
     enum State { WAITING, PREPARED_TO_COMMIT, PREPARED_TO_ABORT, COMMITTED, ABORTED }
 
     @Parameter("commitQuorum")
-    int commitQuorum = 2;
+    final int commitQuorum;
+
+    public DecentralizedCommitDraft(int commitQuorum) {
+        this.commitQuorum = commitQuorum;
+    }
 
     boolean yes;
     State state = State.WAITING;

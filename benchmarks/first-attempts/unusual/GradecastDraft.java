@@ -6,7 +6,11 @@ import java.util.Optional;
 /** Gradecast (Feldman and Micali, "Optimal Algorithms for Byzantine Agreement", STOC 1988). The dealer is p0. */
 public final class GradecastDraft extends RoundProcess<Integer, Integer> {
     @Parameter("t")
-    int t = 1;
+    final int t;
+
+    public GradecastDraft(int t) {
+        this.t = t;
+    }
 
     int secret;
     Integer received;

@@ -7,7 +7,11 @@ import java.util.List;
  */
 public final class SetAgreementDraft extends DecidingProcess<Integer, Integer> {
     @Parameter("f")
-    int f = 1;
+    final int f;
+
+    public SetAgreementDraft(int f) {
+        this.f = f;
+    }
 
     int proposal;
 

@@ -10,7 +10,11 @@ public final class TerminatingBroadcastDraft extends DecidingProcess<Integer, Te
     public record Delivery(boolean senderFaulty, int value) {}
 
     @Parameter("f")
-    int f = 1;
+    final int f;
+
+    public TerminatingBroadcastDraft(int f) {
+        this.f = f;
+    }
 
     int input;
     boolean known;
