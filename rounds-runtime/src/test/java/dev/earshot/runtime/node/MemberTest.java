@@ -543,7 +543,7 @@ class MemberTest {
 
     @Tag("heavy")
     @Test
-    void results_that_would_outgrow_a_checkpoint_are_forgotten_early() throws Exception {
+    void results_that_would_outgrow_a_checkpoint_are_kept_beside_it() throws Exception {
         file(1, "");
         start(0);
         String large = "0".repeat(16_000);
@@ -558,11 +558,10 @@ class MemberTest {
         start(0);
 
         assertThat(get(members.get(0).status()).journalBytes()).isLessThan(64 << 20);
-        // what the checkpoint of this start leaves out stays in memory until the next
         stop(0);
         start(0);
         assertThat(get(members.get(0).propose(4500, "other"))).isEqualTo(large);
-        assertThatThrownBy(() -> get(members.get(0).propose(1, "other"))).isInstanceOf(NoResultException.class);
+        assertThat(get(members.get(0).propose(1, "other"))).isEqualTo(large);
     }
 
     @Tag("medium")

@@ -192,6 +192,8 @@ final class ChairedVote extends DecidingProcess<Boolean, Boolean> {
             spec.assume("a majority votes", g -> g.forAll(p -> !p.voting || 2 * g.heardCount(p) > g.n()));
             spec.enforce("a majority is heard", (p, heard) -> !p.voting || 2 * heard > p.n());
         }
+        // a goal that counts outputs is proved only if they never change
+        spec.invariant("a decision is true", g -> g.forAll(p -> !p.decided() || p.decision()));
         GoodPhases<ChairedVote> phases = spec.termination("it decides");
         if (design.asksAll()) {
             phases.when("all hear a quorum", g -> g.forAll(p -> p.isQuorum(g.heardCount(p))));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ProgressLine(String text, String claim, String demand) {
     private static final Pattern LINE = Pattern.compile(
-            "the good rounds of \"(.*?)\" ((?:tolerate|require) .*?)(?:(?:, in a phase|, if |; they ).*)?");
+            "the good rounds of \"(.*?)\" ((?:tolerate|are not shown to tolerate) .*?)(?:(?:, in a phase|, if |; they ).*)?");
 
     private static final Pattern CRASHES = Pattern.compile("tolerate (.*) crash(?:es)?");
     private static final Pattern QUORUMS = Pattern.compile("(?:tolerate crashes while )?(.*) processes are live");
