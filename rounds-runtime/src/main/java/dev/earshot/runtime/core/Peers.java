@@ -90,15 +90,6 @@ final class Peers implements PeerRounds {
     }
 
     @Override
-    public int countArrived(int round) {
-        int count = 0;
-        for (int q = 0; q < n; q++) {
-            count += reached(q) >= round || isDone(q) ? 1 : 0;
-        }
-        return count;
-    }
-
-    @Override
     public boolean isDone(int from) {
         return heard[from] < 0;
     }

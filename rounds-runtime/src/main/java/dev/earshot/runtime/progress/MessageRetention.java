@@ -47,12 +47,20 @@ final class MessageRetention {
         if (!isNeeded(givenUp, oldest)) {
             return true;
         }
-        boolean waited = round == heldIn && timeouts >= TIMEOUTS && 2 * (1 + others.countArrived(round)) > n;
+        boolean waited = round == heldIn && timeouts >= TIMEOUTS && goesOnWithMajority(round);
         if (waited || others.target() > round) {
             givenUp = oldest + 1;
             return true;
         }
         return false;
+    }
+
+    /** One that has its result counts only if it is in the round: otherwise it may have crashed without telling anybody. */
+    private boolean goesOnWithMajority(int round) {
+        long with = IntStream.range(0, n)
+                .filter(q -> q == self || others.reached(q) >= round)
+                .count();
+        return 2 * with > n;
     }
 
     /** A process that was left behind is catching up, so it is waited for again. */

@@ -10,7 +10,4 @@ public interface PeerRounds {
 
     /** The highest round that some honest process is known to have reached. */
     int target();
-
-    /** How many other processes have reached the round or have their result. */
-    int countArrived(int round);
 }

@@ -28,11 +28,6 @@ class MajorityPaceTest {
         public int target() {
             return Arrays.stream(reached).max().orElseThrow();
         }
-
-        @Override
-        public int countArrived(int round) {
-            return (int) Arrays.stream(reached).filter(it -> it >= round).count();
-        }
     };
     private final MajorityPace pace = new MajorityPace(5, 0, others, BLOCKS);
 

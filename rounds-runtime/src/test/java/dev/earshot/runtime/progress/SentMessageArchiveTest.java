@@ -27,11 +27,6 @@ class SentMessageArchiveTest {
         public int target() {
             return 0;
         }
-
-        @Override
-        public int countArrived(int later) {
-            return 0;
-        }
     }
 
     /** With one opening round, and two in a phase. */

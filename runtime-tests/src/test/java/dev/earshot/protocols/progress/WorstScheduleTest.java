@@ -100,6 +100,21 @@ class WorstScheduleTest {
         check(name, 4, 40, 60, "adversary: liars(p0)", "clocks: p0 100", "limit: 120s");
     }
 
+    /** p3 decides and crashes, p1 waits in the first round, and a restart makes p2 forget what is not in its journal. */
+    @Test
+    void half_of_a_group_does_not_count_on_one_that_has_decided_to_leave_a_process_behind() {
+        Setting setting = setting(
+                "OneStepLastVoting",
+                4,
+                "delay: 1ms + p1 -> p3 40ms + p3 -> p0 40ms",
+                "partition: cut(p1 -> p2)@81ms..199300ms + cut(p2 p3 -> p1)@0ms..1ms",
+                "crash: p3@13ms + p2@151394ms..151395ms",
+                "journal: 0ms",
+                "limit: 330s");
+
+        assertThat(Schedules.run(setting, List.of(0, 1, 0, 0)).isDecided()).isTrue();
+    }
+
     @Tag("heavy")
     @Test
     void last_voting_recovers_within_fourteen_seconds() {
