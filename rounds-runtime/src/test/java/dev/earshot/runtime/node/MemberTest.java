@@ -22,6 +22,7 @@ import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.SenderJournalPosition;
 import dev.earshot.runtime.wire.Token;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.Pid;
@@ -463,7 +464,7 @@ class MemberTest {
             start(0, onCluster().firstStart(true));
             start(2, onCluster().firstStart(true).carrier(own));
             ByteWriter forged = new ByteWriter();
-            Wire.writeHeader(1, new Token(1, 2), forged);
+            Wire.writeHeader(1, new Token(1, 2), new SenderJournalPosition(1, 0), forged);
             new Wire("local", 3, 1, Protocol.of(ToyLastVoting<String>::new), String.class, false)
                     .write(new Frame.Input(0, 0, 77, "forged"), forged);
 
