@@ -230,7 +230,8 @@ class WorkbenchPageTest {
         try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes")) {
             served.status(it -> !it.at("/verification/outcome").isEmpty());
             assertThat(served.post("status", "").at("/verification/activity").asText())
-                    .matches("\\d+ of \\d+: finished .+");
+                    .as("the last activity of an algorithm that claims no termination")
+                    .isEqualTo("deriving good rounds");
 
             browser.click("#inferred summary");
 
@@ -452,7 +453,8 @@ class WorkbenchPageTest {
             await("verdicts", "the algorithm blocks");
             browser.click(".answer.bad button");
 
-            assertThat(browser.text(".answer button")).isEqualTo("✗ the algorithm blocks after p2 has crashed");
+            assertThat(browser.text(".answer button"))
+                    .isEqualTo("✗ the good rounds allow 1 of 3 processes to crash, and then the algorithm blocks");
             assertThat(browser.text("#verdicts"))
                     .contains("✓ 7 of 8 proved or reached")
                     .doesNotContain("?");
