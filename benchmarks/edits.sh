@@ -22,6 +22,8 @@ jar_of() {
 variant() {
   sed "$2" "$root/docs/tutorial/tutorial/LeaderVote.java" >LeaderVote.java
   javac -g -cp "$(jar_of "${other:-$this}")" -d "$1" LeaderVote.java Test.java
+  # verify would refuse the classes of another variant beside it
+  rm LeaderVote.java
 }
 echo 'class Test { public static void main(String[] none) {
   dev.earshot.verifier.junit.Earshot.verify(tutorial.LeaderVote.class).assertProved(); } }' >Test.java

@@ -22,6 +22,8 @@ for i in "${!edits[@]}"; do
   sed "${edits[i]}" "$root/docs/tutorial/tutorial/LeaderVote.java" >LeaderVote.java
   javac -g -cp "$root/specs/target/classes" -d "edit-$i" LeaderVote.java
 done
+# verify would refuse the classes of another edit beside it
+rm LeaderVote.java
 
 # Notes the CPU time of a verification when its first run appears, and ends it. Arguments: side, launcher, row, edit.
 until_run() {
