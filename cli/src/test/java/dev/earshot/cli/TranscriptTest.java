@@ -117,9 +117,9 @@ class TranscriptTest {
 
     @Test
     void a_line_of_three_dots_stands_for_any_lines() throws IOException {
-        assertThat(fault("$ ./earshot --help", "Usage: earshot …", "…", "Open html/index.html …"))
+        assertThat(fault("$ ./earshot --help", "Usage: earshot …", "…", "Open docs/README.md …"))
                 .isEmpty();
-        assertThat(fault("$ ./earshot --help", "…", "Open html/index.html …")).isEmpty();
+        assertThat(fault("$ ./earshot --help", "…", "Open docs/README.md …")).isEmpty();
         assertThat(fault("$ ./earshot --help", "Usage: earshot …", "…")).isEmpty();
         assertThat(fault("$ ./earshot --version", "…", "earshot …", "…")).isEmpty();
         assertThat(fault("$ ./earshot --help", "…", "  5  more")).isNotEmpty();
