@@ -226,12 +226,11 @@ class WorkbenchPageTest {
 
     @Test
     void inferred_invariants_are_shown_below_the_verdicts() throws IOException {
-        Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
+        Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;", "");
         try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes")) {
             served.status(it -> !it.at("/verification/outcome").isEmpty());
             assertThat(served.post("status", "").at("/verification/activity").asText())
-                    .as("the last activity of an algorithm that claims no termination")
-                    .isEqualTo("deriving good rounds");
+                    .matches("\\d+ of \\d+: finished .+");
 
             browser.click("#inferred summary");
 
