@@ -23,7 +23,7 @@
     <commons-statistics.version>1.2</commons-statistics.version>
     <disruptor.version>4.0.0</disruptor.version>
     <ecj.version>3.39.0</ecj.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
