@@ -511,7 +511,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Deep copies of the inputs, so that the caller may change the originals.
+     * Deep copies of the inputs. A value of a type parameter that no copy would equal is returned as it is.
      *
      * @hidden
      */
