@@ -59,11 +59,13 @@ public record QuorumSystem(Term test) {
 
     /** Whether the formula can be the test of a system. */
     static boolean isTest(Term formula) {
+        return isAboutSet(formula) && nodes(formula, new TermMemo<>()) <= MOST_NODES;
+    }
+
+    /** Whether the formula reads the set, and otherwise only what is fixed. It may be too large for a test. */
+    static boolean isAboutSet(Term formula) {
         Set<Function> read = Rewriting.functions(formula);
-        return formula.free().isEmpty()
-                && read.remove(MEMBER)
-                && read.stream().allMatch(QuorumSystem::isFixed)
-                && nodes(formula, new TermMemo<>()) <= MOST_NODES;
+        return formula.free().isEmpty() && read.remove(MEMBER) && read.stream().allMatch(QuorumSystem::isFixed);
     }
 
     /** The size of the term as a tree. */

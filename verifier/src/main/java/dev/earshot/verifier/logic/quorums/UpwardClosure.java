@@ -29,13 +29,21 @@ final class UpwardClosure {
     private final CanonicalForm canonical = new CanonicalForm();
     private final TermMemo<Term> done = new TermMemo<>();
     private boolean hasNegatedAtom;
+    private boolean hasOversizedTest;
 
     private UpwardClosure() {}
 
-    /** @param guard in canonical form, with {@link QuorumSystem#MEMBER} for the set */
+    /**
+     * Returns true if a test of the set is too large, since the other tests alone would accept sets that the guard rejects.
+     *
+     * @param guard in canonical form, with {@link QuorumSystem#MEMBER} for the set
+     */
     static Term of(Term guard) {
         UpwardClosure closure = new UpwardClosure();
         Term test = closure.ofSet(guard);
+        if (closure.hasOversizedTest) {
+            return Literal.TRUE;
+        }
         if (!closure.hasNegatedAtom || closure.atoms.size() > MOST_ATOMS) {
             return test;
         }
@@ -59,6 +67,7 @@ final class UpwardClosure {
                     Terms.and(Terms.not(choice.argument(0)), choice.argument(2)))));
         }
         if (!QuorumSystem.isTest(formula)) {
+            hasOversizedTest |= QuorumSystem.isAboutSet(formula);
             return formula.free().isEmpty() && QuorumSystem.isFixed(formula) ? formula : Literal.TRUE;
         }
         if (formula instanceof Apply not

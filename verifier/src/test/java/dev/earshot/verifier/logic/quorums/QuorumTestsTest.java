@@ -102,6 +102,25 @@ class QuorumTestsTest {
     }
 
     @Test
+    void a_guard_with_an_oversized_test_gives_no_system_of_its_other_tests() {
+        assertThat(WholeTests.ofGuard(Terms.and(row(SENDERS), nestedMaximum(2))))
+                .isNotEmpty();
+        assertThat(WholeTests.ofGuard(Terms.and(row(SENDERS), nestedMaximum(12))))
+                .isEmpty();
+    }
+
+    /** Its size as a tree doubles with each level. */
+    private static Term nestedMaximum(int levels) {
+        Term largest = count(SENDERS);
+        for (int level = 1; level <= levels; level++) {
+            Term bound = Terms.integer(level);
+            Term below = count(q -> Terms.and(SENDERS.apply(q), Terms.lt(position(q), bound)));
+            largest = Terms.ite(Terms.lt(largest, below), below, largest);
+        }
+        return Terms.lt(Terms.n(), Terms.mul(2, largest));
+    }
+
+    @Test
     void a_list_of_members_is_a_system_and_a_single_member_is_not() {
         java.util.function.Function<UnaryOperator<Term>, Term> star = set ->
                 Terms.or(Terms.and(set.apply(at(0)), set.apply(at(1))), Terms.and(set.apply(at(0)), set.apply(at(2))));
