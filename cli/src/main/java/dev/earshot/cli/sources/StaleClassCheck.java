@@ -116,6 +116,10 @@ public final class StaleClassCheck {
                 .isPresent();
     }
 
+    private static boolean usesOnlyEarshot(Class<?> type) {
+        return isOfEarshot(type) && ProjectLibraries.ofEarshot().containsAll(CodeIdentity.places(type));
+    }
+
     private void checkUnlessJustBuilt(Class<?> type, Project own, boolean usesClasses) {
         ProjectLibraries libraries = ProjectLibraries.of(own);
         if (own.isOfScript() && libraries.isKnown()) {
@@ -133,9 +137,7 @@ public final class StaleClassCheck {
                             + ProjectClassCheck.compilation(own, console) + ", or to use it give --classpath "
                             + shown(place.get()));
         }
-        if (usesClasses
-                || (libraries.exceedsEarshot()
-                        && !CodeIdentity.classes(type).stream().allMatch(StaleClassCheck::isOfEarshot))) {
+        if (usesClasses || (libraries.exceedsEarshot() && !usesOnlyEarshot(type))) {
             BuildDependence.refuse(type, named, own, console);
         }
     }
