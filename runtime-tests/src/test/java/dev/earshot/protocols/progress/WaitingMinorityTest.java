@@ -1,0 +1,80 @@
+package dev.earshot.protocols.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A process that could close its rounds alone needs a majority to leave an undecided process far behind. */
+@NullMarked
+@Tag("medium")
+class WaitingMinorityTest {
+    private static final Protocol<Straggler> STRAGGLER = Protocol.of(Straggler::new, spec -> {
+        spec.assume(PerRound.nonEmpty());
+        spec.enforce("somebody is heard", (p, heard) -> heard >= 1);
+        spec.forbidTelling();
+    });
+
+    /** The first process needs more rounds than it can repeat, and the others decide at once. */
+    static final class Straggler extends DecidingProcess<Integer, Integer> {
+        int roundsLeft;
+
+        @Override
+        protected void init(Integer input) {
+            roundsLeft = position() == 0 ? 150 : 1;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new CountDown());
+        }
+
+        final class CountDown extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(decided());
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                roundsLeft = Math.max(0, roundsLeft - 1);
+                if (roundsLeft == 0) {
+                    decide(0);
+                }
+            }
+        }
+    }
+
+    /** p4 never decides. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "crash: p4@0ms",
+                "crash: p4@0ms + p3@1s",
+                "crash: p4@0ms; partition: p0 | p1 p2 p3@1s..300s",
+                "crash: p4@0ms + p1@1s..300s + p2@1s..300s + p3@1s; journal: 0ms"
+            })
+    void processes_that_have_decided_join_its_round_to_make_that_majority(String faults) {
+        assertThat(decides(faults)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash: p4@0ms + p1@1s + p2@1s + p3@1s", "crash: p4@0ms + p1@0ms + p2@0ms + p3@0ms"})
+    void it_waits_if_a_majority_has_crashed_with_or_without_a_result(String faults) {
+        assertThat(decides(faults)).isFalse();
+    }
+
+    private static boolean decides(String faults) {
+        String[] lines = (faults + "; limit: 1h").split("; ", -1);
+        return Schedules.run(Schedules.setting(STRAGGLER, 5, lines)).isDecided();
+    }
+}
