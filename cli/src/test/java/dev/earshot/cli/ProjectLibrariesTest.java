@@ -11,12 +11,18 @@ import dev.earshot.cli.options.CodeLocation;
 import dev.earshot.cli.options.CodeWatch;
 import dev.earshot.cli.sources.Project;
 import dev.earshot.cli.sources.ProjectLibraries;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -128,11 +134,33 @@ class ProjectLibrariesTest {
 
     @Tag("medium")
     @Test
-    void the_installed_command_runs_the_catalogue_in_a_project_with_libraries() {
+    void the_installed_command_runs_the_catalogue_in_a_project_with_libraries() throws IOException {
         assertExit(0, sample(project, "One"));
         forget_the_script();
+        String classPath = System.getProperty("java.class.path");
 
-        assertThat(sample(project, "OneThirdRule").out()).contains("from the catalogue", "refuted=0");
+        System.setProperty("java.class.path", jarThatNames(classPath).toString());
+        try {
+            assertThat(sample(project, "OneThirdRule").out()).contains("from the catalogue", "refuted=0");
+            assertRefused(NEEDS_BUILD, sample(project, "One"));
+        } finally {
+            System.setProperty("java.class.path", classPath);
+        }
+    }
+
+    /** The launcher starts the JVM with such a jar. */
+    private Path jarThatNames(String classPath) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes()
+                .put(
+                        Attributes.Name.CLASS_PATH,
+                        Stream.of(classPath.split(File.pathSeparator, -1))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        Path jar = folder.resolve("launched.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return jar;
     }
 
     @Tag("medium")

@@ -1,6 +1,6 @@
 package dev.earshot.cli.options;
 
-import dev.earshot.specs.engine.loading.ProtocolScanner;
+import dev.earshot.cli.sources.ManifestClassPath;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,20 +26,8 @@ public record ClassPathSnapshot(List<Path> places, Set<Path> reached, Map<Path, 
 
     /** The files as they are now. */
     public static ClassPathSnapshot in(List<Path> places) {
-        Set<Path> reached = new LinkedHashSet<>();
-        places.forEach(place -> reach(place, reached));
+        Set<Path> reached = ManifestClassPath.of(places);
         return new ClassPathSnapshot(places, reached, stamps(reached));
-    }
-
-    private static void reach(Path place, Set<Path> reached) {
-        if (reached.add(place.toAbsolutePath().normalize()) && Files.isRegularFile(place)) {
-            try {
-                ProtocolScanner.addedBy(place).forEach(added -> reach(added, reached));
-            } catch (IOException e) {
-                // a build is writing it: another change follows
-                return;
-            }
-        }
     }
 
     static Map<Path, String> stamps(Set<Path> places) {

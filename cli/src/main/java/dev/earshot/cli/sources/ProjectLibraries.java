@@ -148,12 +148,25 @@ public final class ProjectLibraries {
         }
     }
 
-    /** Earshot's own class path. Its classes hide those of a project's libraries. */
+    /**
+     * Earshot's own class path. Its classes hide those of a project's libraries. The launcher names one jar, whose manifest
+     * names the others.
+     */
     static List<Path> ofEarshot() {
-        return Console.property("java.class.path").stream()
+        List<Path> named = Console.property("java.class.path").stream()
                 .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
-                .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+                .map(ProjectLibraries::asLoaded)
                 .toList();
+        return ManifestClassPath.of(named).stream().filter(Files::exists).toList();
+    }
+
+    /** The JVM follows the links in an entry of its class path. */
+    private static Path asLoaded(String entry) {
+        try {
+            return Path.of(entry).toRealPath();
+        } catch (IOException missing) {
+            return Path.of(entry);
+        }
     }
 
     private Stream<Path> recorded() {

@@ -46,6 +46,7 @@ public final class StaleClassCheck {
     private final boolean areOfBuild;
     private final Map<Path, Optional<ProjectClassCheck>> projectChecks = new HashMap<>();
     private @Nullable FileTree tree;
+    private @Nullable List<Path> earshot;
 
     /**
      * Checks the classes of these folders and jars, which are the project's if there is one.
@@ -96,7 +97,7 @@ public final class StaleClassCheck {
         // the cache has copies of the sources beside their classes
         loose.values().removeIf(found -> found.stream().allMatch(source -> source.startsWith(console.caches())));
         // Earshot's own classes may be on the path too
-        loose.keySet().removeIf(StaleClassCheck::isOfEarshot);
+        loose.keySet().removeIf(this::isOfEarshot);
         if (!loose.isEmpty()) {
             LooseClassCheck.doubt(type, loose, places, console).ifPresent(doubt -> {
                 throw new InputException(doubt);
@@ -110,14 +111,19 @@ public final class StaleClassCheck {
         project.ifPresent(it -> checkUnlessJustBuilt(type, it, !projects.isEmpty()));
     }
 
-    private static boolean isOfEarshot(Class<?> type) {
-        return ClassOrigin.location(type)
-                .filter(ProjectLibraries.ofEarshot()::contains)
-                .isPresent();
+    private boolean isOfEarshot(Class<?> type) {
+        return ClassOrigin.location(type).filter(earshot()::contains).isPresent();
     }
 
-    private static boolean usesOnlyEarshot(Class<?> type) {
-        return isOfEarshot(type) && ProjectLibraries.ofEarshot().containsAll(CodeIdentity.places(type));
+    private boolean usesOnlyEarshot(Class<?> type) {
+        return isOfEarshot(type) && earshot().containsAll(CodeIdentity.places(type));
+    }
+
+    private List<Path> earshot() {
+        if (earshot == null) {
+            earshot = ProjectLibraries.ofEarshot();
+        }
+        return earshot;
     }
 
     private void checkUnlessJustBuilt(Class<?> type, Project own, boolean usesClasses) {
