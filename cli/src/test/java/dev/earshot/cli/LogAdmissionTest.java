@@ -49,7 +49,7 @@ class LogAdmissionTest {
             assertThat(refused.both()).contains("REFUTED  Own.agreement", "--allow-refuted");
             assertThat(Ran.in(folder, "log restore group.conf backup --classpath classes".split(" "))
                             .err())
-                    .contains("error: nothing is restored, since Own is refuted");
+                    .contains("error: no group is made, since Own is refuted");
             assertThat(folder.resolve("data")).doesNotExist();
             Files.writeString(
                     Files.createDirectories(folder.resolve("data/p0-log")).resolve(".gitignore"), "*");
@@ -59,6 +59,11 @@ class LogAdmissionTest {
                         .contains("warning: Own is refuted", "p0 has the fast paths: none", ":" + taken.getLocalPort());
                 assertThat(folder.resolve("data/p0-log/meta")).exists();
             }
+            Files.writeString(folder.resolve("data/p0-log/meta"), "damaged");
+            assertThat(Ran.in(folder, "log recover group.conf p0 --classpath classes".split(" "))
+                            .err())
+                    .contains("error: no group is made, since Own is refuted");
+            assertThat(folder.resolve("data/p0-log/meta")).hasContent("damaged");
         }
     }
 

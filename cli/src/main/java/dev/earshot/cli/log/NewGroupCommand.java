@@ -25,10 +25,10 @@ abstract class NewGroupCommand extends Question {
     @Mixin
     GroupFileOptions file = new GroupFileOptions();
 
-    abstract LogAdmin.Report write(Console console, LogAdmin admin);
+    @Mixin
+    LogProtocolAdmission admission = new LogProtocolAdmission();
 
-    /** Throws if the group must not have this protocol. */
-    void admit(Console console, Protocol<?> protocol) throws InterruptedException {}
+    abstract LogAdmin.Report write(Console console, LogAdmin admin);
 
     @Override
     protected final Answer answer(Console console) throws InterruptedException {
@@ -36,7 +36,10 @@ abstract class NewGroupCommand extends Question {
         LogHost.Builder builder = LogHost.builder();
         if (group.code().protocol().isPresent()) {
             Protocol<?> protocol = file.protocol(console, group);
-            admit(console, protocol);
+            // a backup or a damaged store names no protocol, so this may be the first log of this one
+            if (admission.admit(console, protocol, Use.NEW_LOG).isEmpty()) {
+                throw new InputException("no group is made, since " + protocol.name() + " is refuted");
+            }
             builder.protocol(protocol);
         }
         return LogCheckCommand.describe(write(console, LogAdmin.of(builder, group)));
@@ -51,17 +54,6 @@ abstract class NewGroupCommand extends Question {
     static final class Restore extends NewGroupCommand {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE", description = "A backup of each log.")
         List<Path> backups = new ArrayList<>();
-
-        @Mixin
-        LogProtocolAdmission admission = new LogProtocolAdmission();
-
-        /** A backup has no protocol, so this may be the first log of that one. */
-        @Override
-        void admit(Console console, Protocol<?> protocol) throws InterruptedException {
-            if (admission.admit(console, protocol, Use.NEW_LOG).isEmpty()) {
-                throw new InputException("nothing is restored, since " + protocol.name() + " is refuted");
-            }
-        }
 
         @Override
         LogAdmin.Report write(Console console, LogAdmin admin) {

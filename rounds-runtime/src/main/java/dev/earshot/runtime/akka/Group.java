@@ -63,7 +63,7 @@ public final class Group<I, O> implements AutoCloseable {
     /**
      * Runs one instance with the next number.
      *
-     * @param inputs of p0, p1, …
+     * @param inputs of p0, p1, …; values of a type parameter of the algorithm must be immutable
      * @return the outcome, as soon as every process that is up has a result and, if the instance is recorded or
      *     watched, has left it. The stage fails with a {@link ClaimBrokenException} if a watched claim was false, a
      *     {@link ProtocolException} if its code threw, a {@link NobodyLeftException} if no process stayed up, a
