@@ -63,13 +63,14 @@ public final class Group<I, O> implements AutoCloseable {
     /**
      * Runs one instance with the next number.
      *
-     * @param inputs of p0, p1, …; values of a type parameter of the algorithm must be immutable
+     * @param inputs of p0, p1, …; they are copied, so the caller may change them afterwards
      * @return the outcome, as soon as every process that is up has a result and, if the instance is recorded or
      *     watched, has left it. The stage fails with a {@link ClaimBrokenException} if a watched claim was false, a
      *     {@link ProtocolException} if its code threw, a {@link NobodyLeftException} if no process stayed up, a
-     *     {@link RejectedExecutionException} if too many instances are under way, a {@link CancellationException} if
-     *     the group is stopped first and no process failed. Completing or cancelling the stage's future aborts the
-     *     instance at all processes.
+     *     {@link RejectedExecutionException} if too many instances are under way, an
+     *     {@link IllegalArgumentException} if an input can neither be copied nor is known to be immutable, a
+     *     {@link CancellationException} if the group is stopped first and no process failed. Completing or cancelling
+     *     the stage's future aborts the instance at all processes.
      * @throws IllegalArgumentException if the number of inputs is not n, or one is null though there are inputs of
      *     their type
      */

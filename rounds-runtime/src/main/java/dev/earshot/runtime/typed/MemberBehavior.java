@@ -20,8 +20,10 @@ import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,9 +72,15 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      */
     public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
             implements Command<I, O> {
-        /** Rejects a missing {@code replyTo}. */
+        /** Copies the input, so that the sender may reuse its lists and arrays, and rejects a missing {@code replyTo}. */
+        @SuppressWarnings("unchecked") // a copy of an input is one
         public Propose {
             Objects.requireNonNull(replyTo, "replyTo");
+            try {
+                input = (I) DeepCopier.tree(input, null);
+            } catch (ProtocolException uncopyable) {
+                // the member judges an input, and tells replyTo of a bad one
+            }
         }
     }
 

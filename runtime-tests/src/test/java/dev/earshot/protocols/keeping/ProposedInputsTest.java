@@ -1,20 +1,36 @@
 package dev.earshot.protocols.keeping;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.pattern.StatusReply;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.codec.Bytes;
+import dev.earshot.runtime.node.Decision;
+import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,17 +118,68 @@ class ProposedInputsTest {
         }
     }
 
-    @Test
-    void a_value_without_an_equal_copy_is_decided_itself() {
-        Token token = new Token();
-        try (Group<Token, Token> group =
-                Group.of(3, Protocol.of(LastVoting<Token>::new)).start()) {
-            assertThat(group.propose(List.of(token, token, token))
-                            .toCompletableFuture()
-                            .join()
-                            .value())
-                    .isSameAs(token);
+    record Held(int rank, Object content) implements Comparable<Held> {
+        @Override
+        public int compareTo(Held other) {
+            return Integer.compare(rank, other.rank);
         }
+    }
+
+    private static <V extends Comparable<V>> CompletableFuture<V> decide(V value) {
+        try (Group<V, V> group = Group.of(3, Protocol.of(LastVoting<V>::new)).start()) {
+            CompletableFuture<V> result = group.propose(List.of(value, value, value))
+                    .thenApply(Decisions::value)
+                    .toCompletableFuture();
+            result.exceptionally(thrown -> null).join();
+            return result;
+        }
+    }
+
+    private static <V extends Comparable<V>> void assertRefused(V value, String... words) {
+        assertThatThrownBy(decide(value)::join)
+                .cause()
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("the input of p0")
+                .hasMessageContainingAll(words);
+    }
+
+    @Test
+    void a_group_refuses_a_mutable_value_without_an_equal_copy() {
+        assertRefused(new Token(), "no copy that equals it");
+        assertRefused(new Held(1, new byte[] {1}), "byte[]", "no copy that equals it");
+    }
+
+    @Test
+    void a_group_refuses_a_value_that_it_cannot_look_into() {
+        assertRefused(ByteBuffer.allocate(1), "ByteBuffer", "not known to be immutable");
+        assertRefused(new Held(1, Optional.of(new AtomicInteger())), "AtomicInteger", "not known to be immutable");
+        assertRefused(
+                new Held(1, new ArrayList<>(List.of(ByteBuffer.allocate(1)))),
+                "ByteBuffer",
+                "not known to be immutable");
+    }
+
+    @Test
+    void a_group_decides_immutable_values_of_the_jdk() {
+        for (Object content : List.of(
+                new Object(),
+                LocalDate.of(2020, 1, 1),
+                BigDecimal.TEN,
+                BigInteger.TEN,
+                new UUID(1, 2),
+                URI.create("a:b"),
+                Bytes.of(new byte[] {1}),
+                List.of(Duration.ZERO, 1.5, 'c'))) {
+            assertThat(decide(new Held(1, content)).join()).isEqualTo(new Held(1, content));
+        }
+    }
+
+    @Test
+    void an_actors_proposal_keeps_the_input_as_it_was() {
+        TestInbox<StatusReply<Decision<Integer>>> inbox = TestInbox.create();
+        var proposal = new MemberBehavior.Propose<>(1, batch, inbox.getRef());
+        batch.set(0, 7);
+        assertThat(proposal.input()).containsExactly(0);
     }
 
     @Test
