@@ -72,7 +72,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      */
     public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
             implements Command<I, O> {
-        /** Copies the input, so that the sender may reuse its lists and arrays, and rejects a missing {@code replyTo}. */
+        /** Copies the input, so that the sender may reuse it, and rejects a missing {@code replyTo}. */
         @SuppressWarnings("unchecked") // a copy of an input is one
         public Propose {
             Objects.requireNonNull(replyTo, "replyTo");

@@ -3,6 +3,7 @@ package dev.earshot.protocols.keeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.pattern.StatusReply;
 import dev.earshot.protocols.consensus.LastVoting;
@@ -22,14 +23,26 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -160,6 +173,43 @@ class ProposedInputsTest {
     }
 
     @Test
+    void a_read_only_wrapper_does_not_hide_such_a_value() {
+        for (Object content : List.of(
+                Collections.unmodifiableMap(new ConcurrentHashMap<>(Map.of(1, 2))),
+                Collections.unmodifiableList(new CopyOnWriteArrayList<>(List.of(batch))),
+                Collections.unmodifiableCollection(Collections.unmodifiableSet(new ConcurrentSkipListSet<>())))) {
+            assertRefused(new Held(1, content), "Unmodifiable");
+        }
+    }
+
+    @Test
+    void a_group_decides_wrappers_of_the_collections_that_it_knows() {
+        for (Object content : List.of(
+                Collections.unmodifiableList(batch),
+                Collections.unmodifiableList(Arrays.asList(1, 2)),
+                Collections.unmodifiableList(List.of(1, 2)),
+                Collections.unmodifiableList(Collections.emptyList()),
+                Collections.unmodifiableSet(Set.of(1, 2, 3)),
+                Collections.unmodifiableSet(EnumSet.of(DayOfWeek.MONDAY)),
+                Collections.unmodifiableSet(new HashMap<>(Map.of(1, 2)).keySet()),
+                Collections.unmodifiableMap(new HashMap<>()),
+                Collections.unmodifiableMap(new TreeMap<>(Map.of(1, 2))))) {
+            assertThat(decide(new Held(1, content)).join()).isEqualTo(new Held(1, content));
+        }
+    }
+
+    @Test
+    void a_group_decides_a_command_that_names_an_actor() {
+        ActorTestKit kit = ActorTestKit.create();
+        try {
+            Held command = new Held(1, kit.createTestProbe().getRef());
+            assertThat(decide(command).join()).isSameAs(command);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    @Test
     void a_group_decides_immutable_values_of_the_jdk() {
         for (Object content : List.of(
                 new Object(),
@@ -168,6 +218,8 @@ class ProposedInputsTest {
                 BigInteger.TEN,
                 new UUID(1, 2),
                 URI.create("a:b"),
+                Locale.ROOT,
+                folder,
                 Bytes.of(new byte[] {1}),
                 List.of(Duration.ZERO, 1.5, 'c'))) {
             assertThat(decide(new Held(1, content)).join()).isEqualTo(new Held(1, content));
