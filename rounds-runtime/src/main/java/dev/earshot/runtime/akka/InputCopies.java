@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
 
 /** Gives a group inputs that its caller cannot change while the processes run. */
+@NullMarked
 @SuppressWarnings("ReferenceEquality") // an input without a copy is the same object
 final class InputCopies {
     /** Types outside the model that are specified to be immutable, as those of {@code java.time} are. */
