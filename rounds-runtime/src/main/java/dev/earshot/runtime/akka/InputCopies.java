@@ -1,115 +1,153 @@
 package dev.earshot.runtime.akka;
 
-import akka.actor.typed.ActorRef;
-import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.RecordReflection;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.ContentOrder;
 import dev.earshot.specs.engine.values.DeepCopier;
-import dev.earshot.specs.engine.values.StateAliases;
 import dev.earshot.specs.lockstep.Protocol;
-import java.math.BigDecimal;
-import java.net.InetAddress;
-import java.net.URI;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Currency;
-import java.util.Deque;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.UUID;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Gives a group inputs that its caller cannot change while the processes run. */
+/**
+ * Takes an input from its caller: each part is known to be immutable, or is copied, or the input is refused.
+ * {@link DeepCopier} alone does not do, since it shares what it does not know.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
-@SuppressWarnings("ReferenceEquality") // an input without a copy is the same object
-final class InputCopies {
-    /** Types outside the model that are specified to be immutable, as those of {@code java.time} are. */
-    private static final List<Class<?>> IMMUTABLE = List.of(
-            ActorRef.class,
-            akka.actor.ActorRef.class,
-            BigDecimal.class,
-            Currency.class,
-            InetAddress.class,
-            Locale.class,
-            Path.class,
-            URI.class,
-            UUID.class);
+@SuppressWarnings("ReferenceEquality") // a part that needs no copy is the same object
+public final class InputCopies {
+    /** As deep as a value may be in a state or a message. */
+    private static final int DEEPEST = 256;
 
-    private InputCopies() {}
+    private static final String REMEDY =
+            "; use a record, a string, a number, Bytes, List.copyOf or Map.copyOf in its place";
 
-    /**
-     * The inputs, with a copy of each part that can change.
-     *
-     * @throws IllegalArgumentException if such a part has no copy, or it is not known whether a part can change
-     */
-    static List<?> of(Protocol<?> protocol, List<?> inputs) {
-        List<?> copies = protocol.copiesOfInputs(inputs);
-        for (int p = 0; p < copies.size(); p++) {
-            Object copy = copies.get(p);
-            if (copy != null && !isImmutableLeaf(copy)) {
-                check(p, copy, copy == inputs.get(p));
-            }
-        }
-        return copies;
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
+    private final String name;
+    private final boolean takesAnyCollection;
+
+    private InputCopies(String name, boolean takesAnyCollection) {
+        this.name = name;
+        this.takesAnyCollection = takesAnyCollection;
     }
 
-    private static void check(int process, Object input, boolean shared) {
-        Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>(4));
-        Deque<Object> open = new ArrayDeque<>(List.of(input));
-        while (!open.isEmpty()) {
-            Object value = open.pop();
-            if (shared && CompositeValues.canChange(value)) {
-                throw refusal(
-                        process,
-                        value,
-                        "can be changed, and the input has no copy that equals it; make the input immutable, or"
-                                + " compare its content in equals, with a List or Bytes in place of an array");
-            }
-            if (!CompositeValues.isComposite(value) || wrapsUnknownCollection(value)) {
-                throw refusal(
-                        process,
-                        value,
-                        "cannot be copied, and is not known to be immutable; use a record, a string, a number, Bytes,"
-                                + " List.copyOf or Map.copyOf in its place");
-            }
-            if (!DeepCopier.isFlat(value) && entered.add(value)) {
-                for (Object part : CompositeValues.of(value)) {
-                    if (part != null && !isImmutableLeaf(part)) {
-                        open.push(part);
-                    }
+    /**
+     * The input of a member. A member reads it by its declared types, so the copy of a collection may be of another class.
+     *
+     * @throws IllegalArgumentException if a part has no copy, and is not known to be immutable
+     */
+    public static @Nullable Object forMember(@Nullable Object input) {
+        return input == null || ImmutableClasses.has(input) ? input : new InputCopies("the input", true).copy(input, 0);
+    }
+
+    /**
+     * The inputs of a group. Its processes get these very objects, and may need their classes.
+     *
+     * @throws IllegalArgumentException as for a member, or if the protocol needs an equal copy and there is none
+     */
+    static List<?> forGroup(Protocol<?> protocol, List<?> inputs) {
+        @Nullable Object[] own = protocol.copiesOfInputs(inputs).toArray();
+        for (int p = 0; p < own.length; p++) {
+            Object value = own[p];
+            if (value != null && !ImmutableClasses.has(value)) {
+                InputCopies copier = new InputCopies("the input of p" + p, false);
+                Object input = inputs.get(p);
+                own[p] = copier.copy(value, 0);
+                if (!Objects.equals(own[p], input) && value.equals(input)) {
+                    throw copier.refusal(
+                            copier.innermostUnequal(value),
+                            "can be changed, and has no copy that equals it; make it immutable, or compare its content"
+                                    + " in equals, with a List or Bytes in place of an array");
                 }
             }
         }
+        return Arrays.asList(own);
     }
 
-    private static boolean isImmutableLeaf(Object value) {
-        Class<?> type = value.getClass();
-        ValueKind kind = ValueKind.of(type);
-        return (!CompositeValues.isComposite(value) && kind != ValueKind.OTHER && kind != ValueKind.SEALED)
-                || type == Object.class
-                || type.getPackageName().equals("java.time")
-                || IMMUTABLE.stream().anyMatch(known -> known.isInstance(value));
-    }
-
-    /**
-     * Whether it is like {@code unmodifiableMap(concurrentMap)}, whose copy shows the same map. A wrapper that is held
-     * twice has an alias if the model knows the mutable collection behind it.
-     */
-    private static boolean wrapsUnknownCollection(Object value) {
-        if (!CollectionTraits.isOne(value)) {
-            return false;
+    private Object copy(Object value, int depth) {
+        Object copy = copies.get(value);
+        if (copy == null) {
+            if (depth > DEEPEST) {
+                throw refusal(value, "is inside itself, or inside " + DEEPEST + " other values; keep them in a list");
+            }
+            try {
+                copy = DeepCopier.isFlat(value)
+                        ? Objects.requireNonNull(DeepCopier.tree(value, null))
+                        : byParts(value, depth);
+            } catch (ProtocolException e) {
+                throw uncopyable(value, e);
+            }
+            copies.put(value, copy);
         }
-        CollectionTraits traits = CollectionTraits.of(value);
-        return traits.readOnly()
-                && !traits.form().isImmutable()
-                && StateAliases.pattern(new Object[] {value, value}).isEmpty();
+        return copy;
     }
 
-    private static IllegalArgumentException refusal(int process, Object part, String why) {
+    private Object byParts(Object value, int depth) {
+        boolean isKnown = CompositeValues.isComposite(value);
+        if (!isKnown && !(takesAnyCollection && (value instanceof Collection<?> || value instanceof Map<?, ?>))) {
+            throw refusal(value, "cannot be copied, and is not known to be immutable" + REMEDY);
+        }
+        boolean needsCopy = !isKnown || CompositeValues.canChange(value);
+        @Nullable Object[] parts = CompositeValues.of(value);
+        for (int i = 0; i < parts.length; i++) {
+            Object part = parts[i];
+            if (part != null && !ImmutableClasses.has(part)) {
+                parts[i] = copy(part, depth + 1);
+                needsCopy |= parts[i] != part;
+            }
+        }
+        try {
+            return needsCopy ? made(value, parts) : value;
+        } catch (RecordReflection.Rejected | IllegalArgumentException e) {
+            throw uncopyable(value, e);
+        }
+    }
+
+    private static Object made(Object model, @Nullable Object[] parts) throws RecordReflection.Rejected {
+        if (model instanceof Record) {
+            return RecordReflection.of(model.getClass())
+                    .makeExactly(parts, (held, given) -> ContentOrder.compare(held, given) != 0);
+        }
+        Object copy = CompositeValues.isComposite(model)
+                ? CompositeValues.like(model, parts)
+                : CollectionTraits.of(model)
+                        .make(ValueType.of(model instanceof Map<?, ?> ? Map.class : Collection.class), parts);
+        if (CollectionTraits.isOne(copy) && CollectionTraits.parts(copy) != parts.length) {
+            throw new IllegalArgumentException("two of its keys are equal");
+        }
+        return copy;
+    }
+
+    /** The part that keeps a value from being equal to its copy. */
+    private Object innermostUnequal(Object value) {
+        for (Object part : CompositeValues.of(value)) {
+            if (part != null && !part.equals(copies.getOrDefault(part, part))) {
+                return innermostUnequal(part);
+            }
+        }
+        return value;
+    }
+
+    private IllegalArgumentException uncopyable(Object part, Exception cause) {
+        IllegalArgumentException refusal = refusal(part, "cannot be copied (" + cause.getMessage() + ")" + REMEDY);
+        refusal.initCause(cause);
+        return refusal;
+    }
+
+    private IllegalArgumentException refusal(Object part, String why) {
         return new IllegalArgumentException(
-                "the input of p" + process + " is or holds a " + part.getClass().getTypeName() + ", which " + why);
+                name + " is or holds a " + part.getClass().getTypeName() + ", which " + why);
     }
 }

@@ -166,7 +166,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
             Pending<P, O> pending;
             try {
-                pending = pending(number, InputCopies.of(protocol, inputs), onResult);
+                pending = pending(number, InputCopies.forGroup(protocol, inputs), onResult);
             } catch (RuntimeException | Error e) {
                 return CompletableFuture.failedStage(e);
             }

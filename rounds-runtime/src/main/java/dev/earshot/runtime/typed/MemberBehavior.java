@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
 import akka.stream.BufferOverflowException;
 import akka.stream.javadsl.Source;
+import dev.earshot.runtime.akka.InputCopies;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
@@ -20,10 +21,8 @@ import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.MemberStatus;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,15 +71,15 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
      */
     public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
             implements Command<I, O> {
-        /** Copies the input, so that the sender may reuse it, and rejects a missing {@code replyTo}. */
+        /**
+         * Copies the input, so that the sender may reuse it, and rejects a missing {@code replyTo}.
+         *
+         * @throws IllegalArgumentException if a part of the input has no copy, and is not known to be immutable
+         */
         @SuppressWarnings("unchecked") // a copy of an input is one
         public Propose {
             Objects.requireNonNull(replyTo, "replyTo");
-            try {
-                input = (I) DeepCopier.tree(input, null);
-            } catch (ProtocolException uncopyable) {
-                // the member judges an input, and tells replyTo of a bad one
-            }
+            input = (I) InputCopies.forMember(input);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.pattern.StatusReply;
+import com.typesafe.config.ConfigFactory;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.Group;
@@ -31,6 +32,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -158,7 +160,7 @@ class ProposedInputsTest {
 
     @Test
     void a_group_refuses_a_mutable_value_without_an_equal_copy() {
-        assertRefused(new Token(), "no copy that equals it");
+        assertRefused(new Token(), "Token", "no copy that equals it");
         assertRefused(new Held(1, new byte[] {1}), "byte[]", "no copy that equals it");
     }
 
@@ -173,13 +175,45 @@ class ProposedInputsTest {
     }
 
     @Test
-    void a_read_only_wrapper_does_not_hide_such_a_value() {
-        for (Object content : List.of(
-                Collections.unmodifiableMap(new ConcurrentHashMap<>(Map.of(1, 2))),
-                Collections.unmodifiableList(new CopyOnWriteArrayList<>(List.of(batch))),
-                Collections.unmodifiableCollection(Collections.unmodifiableSet(new ConcurrentSkipListSet<>())))) {
-            assertRefused(new Held(1, content), "Unmodifiable");
-        }
+    void a_group_copies_what_a_read_only_wrapper_shows() {
+        Map<Integer, Integer> map = new ConcurrentHashMap<>(Map.of(1, 2));
+        List<List<Integer>> lists = new CopyOnWriteArrayList<>(List.of(batch));
+        Held decided = decide(
+                        new Held(1, List.of(Collections.unmodifiableMap(map), Collections.unmodifiableList(lists))))
+                .join();
+        map.clear();
+        batch.clear();
+        assertThat(decided.content()).isEqualTo(List.of(Map.of(1, 2), List.of(List.of(0))));
+    }
+
+    @Test
+    void a_read_only_wrapper_does_not_hide_a_value_without_a_copy() {
+        assertRefused(
+                new Held(1, Collections.unmodifiableMap(new ConcurrentHashMap<>(Map.of(1, new AtomicInteger())))),
+                "AtomicInteger");
+        assertRefused(
+                new Held(1, Collections.unmodifiableCollection(new ConcurrentSkipListSet<>())),
+                "Unmodifiable",
+                "no copy that equals it");
+    }
+
+    @Test
+    void a_group_does_not_replace_the_class_of_a_collection() {
+        assertRefused(new Held(1, new CopyOnWriteArrayList<>(batch)), "CopyOnWriteArrayList", "List.copyOf");
+    }
+
+    /** Its own objects have no type among those that it permits. */
+    static sealed class Counter permits Counter.Named {
+        int count;
+
+        static final class Named extends Counter {}
+    }
+
+    record Counted(Counter counter) {}
+
+    @Test
+    void the_declaration_of_a_record_does_not_hide_one_either() {
+        assertRefused(new Held(1, new Counted(new Counter())), "Counter", "not known to be immutable");
     }
 
     @Test
@@ -226,16 +260,77 @@ class ProposedInputsTest {
         }
     }
 
-    @Test
-    void an_actors_proposal_keeps_the_input_as_it_was() {
+    private static <I> I proposed(I input) {
         TestInbox<StatusReply<Decision<Integer>>> inbox = TestInbox.create();
-        var proposal = new MemberBehavior.Propose<>(1, batch, inbox.getRef());
-        batch.set(0, 7);
-        assertThat(proposal.input()).containsExactly(0);
+        return new MemberBehavior.Propose<>(1, input, inbox.getRef()).input();
     }
 
     @Test
-    void so_does_a_group() {
+    void an_actors_proposal_keeps_the_input_as_it_was() {
+        List<Integer> input = proposed(batch);
+        batch.set(0, 7);
+        assertThat(input).containsExactly(0);
+    }
+
+    @Test
+    void an_actors_proposal_copies_collections_of_any_class() {
+        Map<Integer, List<Integer>> map = new ConcurrentHashMap<>(Map.of(1, batch));
+        Set<Integer> set = new ConcurrentSkipListSet<>(Set.of(2, 3));
+        Held input = proposed(new Held(1, List.of(map, Optional.of(set), Collections.unmodifiableMap(map))));
+        batch.clear();
+        map.clear();
+        set.clear();
+        assertThat(input.content())
+                .isEqualTo(List.of(Map.of(1, List.of(0)), Optional.of(Set.of(2, 3)), Map.of(1, List.of(0))));
+    }
+
+    /** It drops an element whenever it is made. */
+    record Tail(List<Integer> ids) {
+        Tail {
+            ids = new ArrayList<>(ids.subList(1, ids.size()));
+        }
+    }
+
+    @Test
+    @SuppressWarnings({"ModifyingCollectionWithItself", "IdentityHashMapUsage"}) // these are the bad inputs
+    void an_actors_proposal_refuses_what_it_cannot_copy() {
+        List<Object> cycle = new ArrayList<>();
+        cycle.add(cycle);
+        Map<Object, Integer> twice = new IdentityHashMap<>();
+        twice.put(List.of(1), 1);
+        twice.put(List.of(1), 2);
+        assertNotProposed(new Held(1, ByteBuffer.allocate(1)), "not known to be immutable");
+        assertNotProposed(cycle, "inside itself");
+        assertNotProposed(twice, "two of its keys are equal");
+        assertNotProposed(new Tail(List.of(1, 2, 3)), "changes the ids");
+    }
+
+    private static void assertNotProposed(Object input, String cause) {
+        assertThatThrownBy(() -> proposed(input))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("the input is or holds a ")
+                .hasMessageContaining(cause);
+    }
+
+    @Test
+    void an_actor_decides_a_concurrent_list_as_it_was_proposed() {
+        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("earshot.member.journal = none"));
+        try {
+            var member = kit.spawn(MemberBehavior.of(First::new).create("first", 1, 0), MemberBehavior.props());
+            var replies = kit.<StatusReply<Decision<Integer>>>createTestProbe();
+            List<Integer> input = new CopyOnWriteArrayList<>(List.of(5));
+            var proposal = new MemberBehavior.Propose<>(1, input, replies.ref());
+            input.set(0, 7);
+            member.tell(proposal);
+            assertThat(replies.receiveMessage(Duration.ofMinutes(2)).getValue().value())
+                    .isEqualTo(5);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    @Test
+    void a_group_runs_with_the_input_as_it_was_proposed() {
         try (Group<List<Integer>, Integer> group =
                 Group.of(1, Protocol.of(First::new)).start()) {
             assertEachKeepsItsNumber(instance -> group.propose(List.of(batch)).thenApply(Decisions::value));
