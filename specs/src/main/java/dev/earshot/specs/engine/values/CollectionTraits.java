@@ -130,25 +130,43 @@ public record CollectionTraits(
             CollectionTraits inner = of(backing);
             return new CollectionTraits(inner.form, true, inner.comparator);
         }
-        return new CollectionTraits(nearest(value), isWrapper(value), comparatorOf(value));
+        Object source = CollectionViews.source(value);
+        CollectionForm form = nearest(value, source);
+        return new CollectionTraits(form, isWrapper(value), form.isSorted() ? comparatorOf(source) : null);
     }
 
-    private static CollectionForm nearest(Object value) {
+    /** The interfaces of a view do not tell enough: {@code synchronizedMap(treeMap)} is no {@code SortedMap}. */
+    private static CollectionForm nearest(Object value, Object source) {
         if (value instanceof Map<?, ?> map) {
-            return map instanceof SortedMap<?, ?>
-                    ? CollectionForm.TREE_MAP
+            if (source instanceof SortedMap<?, ?>) {
+                return CollectionForm.TREE_MAP;
+            }
+            return source instanceof EnumMap<?, ?>
+                    ? CollectionForm.ENUM_MAP
                     : hasOrder(map.keySet()) ? CollectionForm.LINKED_HASH_MAP : CollectionForm.HASH_MAP;
         }
-        if (value instanceof Set<?> set) {
-            return set instanceof SortedSet<?>
-                    ? CollectionForm.TREE_SET
-                    : hasOrder(set) ? CollectionForm.LINKED_HASH_SET : CollectionForm.HASH_SET;
+        if (value instanceof Set<?> || source instanceof Set<?>) {
+            if (source instanceof SortedSet<?> || source instanceof SortedMap<?, ?>) {
+                return CollectionForm.TREE_SET;
+            }
+            return source instanceof EnumSet<?>
+                    ? CollectionForm.ENUM_SET
+                    : hasOrder((Collection<?>) value) ? CollectionForm.LINKED_HASH_SET : CollectionForm.HASH_SET;
         }
         return CollectionForm.ARRAY_LIST;
     }
 
+    /**
+     * Whether a copy must keep the order of iteration. It must, unless Java is known to leave that order open: many
+     * spliterators do not report theirs, such as that of {@code tailMap(k).values()}.
+     */
     static boolean hasOrder(Collection<?> collection) {
-        return collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
+        if (collection.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
+            return true;
+        }
+        Class<?> source = CollectionViews.source(collection).getClass();
+        CollectionForm form = FORMS.get(source);
+        return form == null ? source.getNestHost() != HashMap.class : !form.isUnordered();
     }
 
     static @Nullable Comparator<?> comparatorOf(@Nullable Object value) {
@@ -266,12 +284,12 @@ public record CollectionTraits(
         if (inner != null) {
             return wrapped(of(inner).like(inner, parts));
         }
-        if (model instanceof EnumSet<?> set) {
+        if (form == CollectionForm.ENUM_SET && CollectionViews.source(model) instanceof EnumSet<?> set) {
             Set<?> empty = set.clone();
             empty.clear();
             return filled(empty, parts);
         }
-        if (model instanceof EnumMap<?, ?> map) {
+        if (form == CollectionForm.ENUM_MAP && CollectionViews.source(model) instanceof EnumMap<?, ?> map) {
             Map<?, ?> empty = map.clone();
             empty.clear();
             return filled(empty, parts);

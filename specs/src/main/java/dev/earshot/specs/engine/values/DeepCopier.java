@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes deep copies. They share immutable parts with the original, and objects of unknown classes too. */
+/**
+ * Makes deep copies. They share immutable parts with the original, and objects of unknown classes too. A strict copier,
+ * as at the boundary of a process, first applies the rule of {@link CopyableCollections}.
+ */
 @SuppressWarnings("ReferenceEquality") // a part that needs no copy is the same object
 public final class DeepCopier {
     private static final int MOST_OBJECTS = 1 << 22;
@@ -40,6 +43,7 @@ public final class DeepCopier {
     /** The records whose constructors have replaced a mutable part, and all that they hold, with their copies. */
     private @Nullable IdentityHashMap<Object, Object> rebuilt;
 
+    private boolean isStrict;
     private int objects;
 
     private DeepCopier(@Nullable Object process, boolean keepsAliases) {
@@ -54,6 +58,11 @@ public final class DeepCopier {
      */
     static DeepCopier ofState(@Nullable Object process) {
         return new DeepCopier(process, true);
+    }
+
+    DeepCopier strict() {
+        isStrict = true;
+        return this;
     }
 
     /** Lets each of these objects stand for the one that it is mapped to. */
@@ -114,6 +123,16 @@ public final class DeepCopier {
             return flatCopy(value);
         }
         return isPlain(value) ? value : new DeepCopier(process, false).copy(value, 0);
+    }
+
+    /** Like {@link #tree}, by a strict copier. */
+    static @Nullable Object strictTree(@Nullable Object value, @Nullable Object process) {
+        if (value == null || CompositeValues.isScalar(value) || (value instanceof Record && isPlain(value))) {
+            return value;
+        }
+        return isFlat(value)
+                ? flatCopy(value)
+                : new DeepCopier(process, false).strict().copy(value, 0);
     }
 
     static boolean isPlain(@Nullable Object value) {
@@ -183,7 +202,11 @@ public final class DeepCopier {
 
     @Nullable
     Object copy(@Nullable Object given, int depth) {
-        if (given == null || isPlain(given)) {
+        if (given == null || CompositeValues.isScalar(given)) {
+            return given;
+        }
+        if (isPlain(given)) {
+            check(given);
             return given;
         }
         Object value = same == null ? given : same.getOrDefault(given, given);
@@ -202,6 +225,12 @@ public final class DeepCopier {
         return copy;
     }
 
+    private void check(Object value) {
+        if (isStrict && !(value instanceof Record)) {
+            CopyableCollections.require(value);
+        }
+    }
+
     private Object made(Object value, int depth) {
         Class<?> type = value.getClass();
         if (isFlat(value)) {
@@ -212,6 +241,7 @@ public final class DeepCopier {
         if (backing != null) {
             return backing instanceof Object[] array ? Arrays.asList(array) : CollectionTraits.wrapped(backing);
         }
+        check(value);
         @Nullable Object[] parts = CompositeValues.of(value);
         boolean canChange = CompositeValues.canChange(value);
         if (canChange) {

@@ -52,7 +52,7 @@ final class JdkReferenceWalker extends ObjectOutputStream {
         Object first = met.size() > 1 ? met.get(1) : null;
         if (first != null && first.getClass().getNestHost() == EnumSet.class) {
             // the serial proxy of the one mutable collection that has one
-            return CollectionViews.references(wrapper).get(0);
+            return JdkFields.references(wrapper).get(0);
         }
         return first instanceof Collection<?> || first instanceof Map<?, ?> || first instanceof Object[] ? first : null;
     }

@@ -11,9 +11,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -145,7 +143,7 @@ public final class StateIsolation implements ProcessHost.Boundary {
     public @Nullable Object copy(@Nullable Object value, @Nullable Object process) {
         try {
             refuseStatic(value);
-            return DeepCopier.tree(value, process);
+            return DeepCopier.strictTree(value, process);
         } catch (ProtocolException e) {
             throw Uncopyable.refusal(
                     "a message, an input or an output of " + type.getName() + " holds " + e.getMessage());
@@ -154,7 +152,7 @@ public final class StateIsolation implements ProcessHost.Boundary {
 
     @Override
     public void settle(Object process) {
-        DeepCopier copier = DeepCopier.ofState(process);
+        DeepCopier copier = DeepCopier.ofState(process).strict();
         @Nullable Object[] values = settled(process, copier);
         set(process, copier.beginsAgain() ? settled(process, copier) : values);
     }
@@ -166,11 +164,7 @@ public final class StateIsolation implements ProcessHost.Boundary {
         for (int f = 0; f < values.length; f++) {
             try {
                 refuseStatic(values[f]);
-                int start = met.size();
                 values[f] = copier.copy(values[f], 0);
-                for (int i = start; i < met.size(); i++) {
-                    refuseUnstable(met.get(i));
-                }
                 ends[f] = met.size();
             } catch (ProtocolException e) {
                 throw holds(f, e.getMessage());
@@ -221,22 +215,6 @@ public final class StateIsolation implements ProcessHost.Boundary {
                 return false;
             });
         }
-    }
-
-    private static void refuseUnstable(Object object) {
-        if (object.getClass() == LinkedHashMap.class && isInAccessOrder((LinkedHashMap<?, ?>) object)) {
-            throw Uncopyable.refusal(
-                    "a LinkedHashMap in access order, which reading changes; use the order of insertion, and remove and put a key to move it");
-        }
-        ComparatorRegistry.key(CollectionTraits.comparatorOf(object));
-    }
-
-    @SuppressWarnings({"unchecked", "NonApiType"})
-    private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
-        Map<Integer, Integer> probe = (Map<Integer, Integer>) map.clone();
-        probe.clear();
-        List.of(0, 1, 0).forEach(key -> probe.put(key, key));
-        return probe.keySet().iterator().next() == 1;
     }
 
     private ProtocolException holds(int field, @Nullable String what) {

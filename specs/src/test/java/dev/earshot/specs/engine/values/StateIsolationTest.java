@@ -289,7 +289,7 @@ class StateIsolationTest {
         assertThatThrownBy(() -> run(Script.LIFO)).hasMessageContainingAll("field other of", "AsLIFOQueue");
         assertThatThrownBy(() -> run(Script.UNKNOWN))
                 .hasMessageStartingWith(
-                        "field votes of " + OWNER + ": a value of java.util.WeakHashMap could be shared");
+                        "field votes of " + OWNER + " holds a java.util.WeakHashMap, which cannot be copied");
     }
 
     @Test
