@@ -7,6 +7,7 @@ import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.engine.values.ContentOrder;
+import dev.earshot.specs.engine.values.CopyableCollections;
 import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ public final class InputCopies {
     }
 
     /**
-     * The input of a member. A member reads it by its declared types, so the copy of a collection may be of another class.
+     * The input of a member. A member reads it by its declared types, so the copy of a list, set or map may be of another class.
      *
      * @throws IllegalArgumentException if a part has no copy, and is not known to be immutable
      */
@@ -95,8 +97,15 @@ public final class InputCopies {
     }
 
     private Object byParts(Object value, int depth) {
+        if (!takesAnyCollection) {
+            try {
+                CopyableCollections.require(value);
+            } catch (ProtocolException e) {
+                throw new IllegalArgumentException(name + " is or holds " + e.getMessage(), e);
+            }
+        }
         boolean isKnown = CompositeValues.isComposite(value);
-        if (!isKnown && !(takesAnyCollection && (value instanceof Collection<?> || value instanceof Map<?, ?>))) {
+        if (!isKnown && !(takesAnyCollection && isListSetOrMap(value))) {
             throw refusal(value, "cannot be copied, and is not known to be immutable" + REMEDY);
         }
         boolean needsCopy = !isKnown || CompositeValues.canChange(value);
@@ -115,19 +124,26 @@ public final class InputCopies {
         }
     }
 
+    private static boolean isListSetOrMap(Object value) {
+        return value instanceof List<?> || value instanceof Set<?> || value instanceof Map<?, ?>;
+    }
+
     private static Object made(Object model, @Nullable Object[] parts) throws RecordReflection.Rejected {
         if (model instanceof Record) {
             return RecordReflection.of(model.getClass())
                     .makeExactly(parts, (held, given) -> ContentOrder.compare(held, given) != 0);
         }
-        Object copy = CompositeValues.isComposite(model)
-                ? CompositeValues.like(model, parts)
-                : CollectionTraits.of(model)
-                        .make(ValueType.of(model instanceof Map<?, ?> ? Map.class : Collection.class), parts);
+        Object copy = CompositeValues.isComposite(model) ? CompositeValues.like(model, parts) : nearest(model, parts);
         if (CollectionTraits.isOne(copy) && CollectionTraits.parts(copy) != parts.length) {
             throw new IllegalArgumentException("two of its keys are equal");
         }
         return copy;
+    }
+
+    /** A plain collection for one of another class. */
+    private static Object nearest(Object model, @Nullable Object[] parts) {
+        return CollectionTraits.of(model)
+                .make(ValueType.of(model instanceof Map<?, ?> ? Map.class : Collection.class), parts);
     }
 
     /** The part that keeps a value from being equal to its copy. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes collections, maps and arrays, as docs/formats/wire.md describes. */
 @NullMarked
 final class ContainerCodec implements ValueCodec {
-    /** What becomes of a value that is declared as {@code List} or {@code Map}. Other types always keep their form. */
+    /** What becomes of a value that is declared as {@code List} or {@code Map}. Other types always keep their form, and a sorted map its order. */
     enum Forms {
         /** It is written without its form, and read as immutable. */
         IMMUTABLE,
@@ -67,7 +67,7 @@ final class ContainerCodec implements ValueCodec {
     public void write(Object value, ByteWriter out) {
         @Nullable Object[] parts = CompositeValues.of(value);
         boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != ValueKind.ARRAY;
-        CollectionTraits container = isKept ? CollectionTraits.of(value) : implied;
+        CollectionTraits container = isKept ? CollectionTraits.of(value) : formless(value);
         boolean marked = type.content().kind() != ValueKind.VOID
                 && ((!nulls && Arrays.asList(parts).contains(null)) || (isKept && CollectionTraits.isLenient(value)));
         if (marked || !container.equals(implied)) {
@@ -90,6 +90,18 @@ final class ContainerCodec implements ValueCodec {
                 elements[i % elements.length].write(parts[i], out);
             }
         }
+    }
+
+    /** The implied form, unless the value is a map whose keys would then be found or ordered in another way. */
+    private CollectionTraits formless(Object value) {
+        if (type.raw() != Map.class) {
+            return implied;
+        }
+        CollectionTraits own = CollectionTraits.of(value);
+        boolean ordersNewKeys = own.form() == CollectionForm.TREE_MAP || own.form() == CollectionForm.ENUM_MAP;
+        return own.comparator() != null || (ordersNewKeys && !implied.readOnly())
+                ? new CollectionTraits(own.form(), implied.readOnly(), own.comparator())
+                : implied;
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -39,10 +40,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -176,25 +179,31 @@ class ProposedInputsTest {
 
     @Test
     void a_group_copies_what_a_read_only_wrapper_shows() {
-        Map<Integer, Integer> map = new ConcurrentHashMap<>(Map.of(1, 2));
         List<List<Integer>> lists = new CopyOnWriteArrayList<>(List.of(batch));
-        Held decided = decide(
-                        new Held(1, List.of(Collections.unmodifiableMap(map), Collections.unmodifiableList(lists))))
-                .join();
-        map.clear();
+        Held decided = decide(new Held(1, Collections.unmodifiableList(lists))).join();
+        lists.clear();
         batch.clear();
-        assertThat(decided.content()).isEqualTo(List.of(Map.of(1, 2), List.of(List.of(0))));
+        assertThat(decided.content()).isEqualTo(List.of(List.of(0)));
     }
 
     @Test
     void a_read_only_wrapper_does_not_hide_a_value_without_a_copy() {
         assertRefused(
-                new Held(1, Collections.unmodifiableMap(new ConcurrentHashMap<>(Map.of(1, new AtomicInteger())))),
-                "AtomicInteger");
+                new Held(1, Collections.unmodifiableMap(new ConcurrentHashMap<>(Map.of(1, 2)))), "ConcurrentHashMap");
         assertRefused(
                 new Held(1, Collections.unmodifiableCollection(new ConcurrentSkipListSet<>())),
-                "Unmodifiable",
-                "no copy that equals it");
+                "ConcurrentSkipListSet");
+        assertRefused(
+                new Held(1, Collections.unmodifiableList(new CopyOnWriteArrayList<>(List.of(new AtomicInteger())))),
+                "AtomicInteger");
+    }
+
+    @Test
+    void a_group_refuses_a_comparator_that_its_caller_can_change() {
+        int[] rank = {0};
+        assertRefused(
+                new Held(1, new TreeSet<>(Comparator.comparingInt((Integer it) -> rank[it]))),
+                "comparator refers to an object of int[]");
     }
 
     @Test
@@ -273,7 +282,7 @@ class ProposedInputsTest {
     }
 
     @Test
-    void an_actors_proposal_copies_collections_of_any_class() {
+    void an_actors_proposal_copies_sets_and_maps_of_any_class() {
         Map<Integer, List<Integer>> map = new ConcurrentHashMap<>(Map.of(1, batch));
         Set<Integer> set = new ConcurrentSkipListSet<>(Set.of(2, 3));
         Held input = proposed(new Held(1, List.of(map, Optional.of(set), Collections.unmodifiableMap(map))));
@@ -300,6 +309,7 @@ class ProposedInputsTest {
         twice.put(List.of(1), 1);
         twice.put(List.of(1), 2);
         assertNotProposed(new Held(1, ByteBuffer.allocate(1)), "not known to be immutable");
+        assertNotProposed(new Held(1, new ConcurrentLinkedQueue<>()), "ConcurrentLinkedQueue");
         assertNotProposed(cycle, "inside itself");
         assertNotProposed(twice, "two of its keys are equal");
         assertNotProposed(new Tail(List.of(1, 2, 3)), "changes the ids");

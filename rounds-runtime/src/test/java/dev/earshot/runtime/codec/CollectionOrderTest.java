@@ -1,0 +1,86 @@
+package dev.earshot.runtime.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.junit.jupiter.api.Test;
+
+/** Collections as bytes, for an algorithm whose fields hold none. */
+class CollectionOrderTest {
+    record Parcel(Map<String, Integer> map, Set<String> set, Collection<Integer> all) {}
+
+    static final class Courier extends DecidingProcess<Parcel, Integer> {
+        static final Comparator<String> ANY_CASE = String.CASE_INSENSITIVE_ORDER;
+
+        @Override
+        protected void init(Parcel input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Idle());
+        }
+
+        final class Idle extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+    }
+
+    private final Codec<Object> codec = Codec.ofInputs(Protocol.of(Courier::new), Integer.class);
+
+    private Parcel carried(Parcel parcel) {
+        return (Parcel) codec.read(new ByteReader(codec.bytes(parcel)));
+    }
+
+    private Map<String, Integer> carried(Map<String, Integer> map) {
+        return carried(new Parcel(map, Set.of(), List.of())).map();
+    }
+
+    @Test
+    void a_sorted_map_keeps_its_comparator() {
+        Map<String, Integer> map = new TreeMap<>(Courier.ANY_CASE);
+        map.put("a", 2);
+        assertThat(carried(map).get("A")).isEqualTo(2);
+        assertThat(carried(Collections.synchronizedMap(map)).get("A")).isEqualTo(2);
+    }
+
+    @Test
+    void a_comparator_without_a_number_is_refused() {
+        assertThatThrownBy(() -> carried(new TreeMap<>(Comparator.comparing(String::length))))
+                .hasMessageContaining("keep it in a static final field");
+    }
+
+    @Test
+    void a_key_that_the_receiver_adds_finds_its_place() {
+        Map<String, Integer> map = carried(new TreeMap<>(Map.of("b", 1)));
+        map.put("a", 2);
+        assertThat(map.keySet()).containsExactly("a", "b");
+    }
+
+    @Test
+    void an_order_is_kept_even_if_its_spliterator_does_not_report_it() {
+        Parcel parcel = carried(new Parcel(
+                new HashMap<>(),
+                new CopyOnWriteArraySet<>(List.of("b", "a", "c")),
+                new TreeMap<>(Map.of(1, 20, 2, 10, 3, 30)).tailMap(1).values()));
+        assertThat(parcel.set()).containsExactly("b", "a", "c");
+        assertThat(parcel.all()).containsExactly(20, 10, 30);
+    }
+}
