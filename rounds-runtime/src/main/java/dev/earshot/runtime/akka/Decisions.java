@@ -116,7 +116,12 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     public O value() {
         List<O> values = values();
         if (values.isEmpty()) {
-            throw new IllegalStateException("instance " + instance + " has no result: no process produced an output");
+            Optional<ProcessFailure> failure =
+                    outcomes().stream().flatMap(it -> it.failure().stream()).findFirst();
+            throw new IllegalStateException(
+                    "instance " + instance + " has no result: "
+                            + failure.map(Throwable::getMessage).orElse("no process produced an output"),
+                    failure.orElse(null));
         }
         if (values.size() > 1) {
             throw new IllegalStateException("instance " + instance + " has different results "

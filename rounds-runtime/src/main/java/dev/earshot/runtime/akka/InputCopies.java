@@ -3,20 +3,17 @@ package dev.earshot.runtime.akka;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.types.RecordReflection;
-import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.engine.values.ContentOrder;
 import dev.earshot.specs.engine.values.CopyableCollections;
 import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +35,15 @@ public final class InputCopies {
 
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
     private final String name;
-    private final boolean takesAnyCollection;
+    private final boolean takesAnyList;
 
-    private InputCopies(String name, boolean takesAnyCollection) {
+    private InputCopies(String name, boolean takesAnyList) {
         this.name = name;
-        this.takesAnyCollection = takesAnyCollection;
+        this.takesAnyList = takesAnyList;
     }
 
     /**
-     * The input of a member. A member reads it by its declared types, so the copy of a list, set or map may be of another class.
+     * The input of a member. A member reads it by its declared types, so the copy of a list may be of another class.
      *
      * @throws IllegalArgumentException if a part has no copy, and is not known to be immutable
      */
@@ -97,18 +94,10 @@ public final class InputCopies {
     }
 
     private Object byParts(Object value, int depth) {
-        if (!takesAnyCollection) {
-            try {
-                CopyableCollections.require(value);
-            } catch (ProtocolException e) {
-                throw new IllegalArgumentException(name + " is or holds " + e.getMessage(), e);
-            }
+        if (!(takesAnyList && value instanceof List<?>)) {
+            requireCopyable(value);
         }
-        boolean isKnown = CompositeValues.isComposite(value);
-        if (!isKnown && !(takesAnyCollection && isListSetOrMap(value))) {
-            throw refusal(value, "cannot be copied, and is not known to be immutable" + REMEDY);
-        }
-        boolean needsCopy = !isKnown || CompositeValues.canChange(value);
+        boolean needsCopy = !CompositeValues.isComposite(value) || CompositeValues.canChange(value);
         @Nullable Object[] parts = CompositeValues.of(value);
         for (int i = 0; i < parts.length; i++) {
             Object part = parts[i];
@@ -124,8 +113,15 @@ public final class InputCopies {
         }
     }
 
-    private static boolean isListSetOrMap(Object value) {
-        return value instanceof List<?> || value instanceof Set<?> || value instanceof Map<?, ?>;
+    private void requireCopyable(Object value) {
+        try {
+            CopyableCollections.require(value);
+        } catch (ProtocolException e) {
+            throw new IllegalArgumentException(name + " is or holds " + e.getMessage(), e);
+        }
+        if (!CompositeValues.isComposite(value)) {
+            throw refusal(value, "cannot be copied, and is not known to be immutable" + REMEDY);
+        }
     }
 
     private static Object made(Object model, @Nullable Object[] parts) throws RecordReflection.Rejected {
@@ -133,17 +129,13 @@ public final class InputCopies {
             return RecordReflection.of(model.getClass())
                     .makeExactly(parts, (held, given) -> ContentOrder.compare(held, given) != 0);
         }
-        Object copy = CompositeValues.isComposite(model) ? CompositeValues.like(model, parts) : nearest(model, parts);
+        Object copy = CompositeValues.isComposite(model)
+                ? CompositeValues.like(model, parts)
+                : new ArrayList<>(Arrays.asList(parts));
         if (CollectionTraits.isOne(copy) && CollectionTraits.parts(copy) != parts.length) {
             throw new IllegalArgumentException("two of its keys are equal");
         }
         return copy;
-    }
-
-    /** A plain collection for one of another class. */
-    private static Object nearest(Object model, @Nullable Object[] parts) {
-        return CollectionTraits.of(model)
-                .make(ValueType.of(model instanceof Map<?, ?> ? Map.class : Collection.class), parts);
     }
 
     /** The part that keeps a value from being equal to its copy. */

@@ -7,6 +7,7 @@ import dev.earshot.specs.engine.values.CollectionForm;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.CopyableCollections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,6 +66,7 @@ final class ContainerCodec implements ValueCodec {
     @Override
     @SuppressWarnings({"EnumOrdinal", "NullAway"}) // the codecs of states take null
     public void write(Object value, ByteWriter out) {
+        CopyableCollections.requireUnlessList(value);
         @Nullable Object[] parts = CompositeValues.of(value);
         boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != ValueKind.ARRAY;
         CollectionTraits container = isKept ? CollectionTraits.of(value) : formless(value);

@@ -9,6 +9,7 @@ import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.values.Uncopyable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
@@ -347,10 +348,11 @@ public final class Wire {
             bytes = inputs.bytes(value);
             copy = inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
+            String why = e.getCause() instanceof Uncopyable
+                    ? "it is or holds " + e.getMessage()
+                    : e.getMessage() + "; values(…) names the type of the values";
             throw new IllegalArgumentException(
-                    StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + e.getMessage()
-                            + "; values(…) names the type of the values",
-                    e);
+                    StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + why, e);
         }
         if (bytes.length > LARGEST_INPUT) {
             throw new IllegalArgumentException("an input of " + bytes.length + " bytes, and the limit is "

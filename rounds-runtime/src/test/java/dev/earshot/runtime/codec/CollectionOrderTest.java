@@ -12,10 +12,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +28,7 @@ class CollectionOrderTest {
 
     static final class Courier extends DecidingProcess<Parcel, Integer> {
         static final Comparator<String> ANY_CASE = String.CASE_INSENSITIVE_ORDER;
+        static final Comparator<String> DESCENDING = ANY_CASE.reversed();
 
         @Override
         protected void init(Parcel input) {}
@@ -75,12 +79,39 @@ class CollectionOrderTest {
     }
 
     @Test
-    void an_order_is_kept_even_if_its_spliterator_does_not_report_it() {
-        Parcel parcel = carried(new Parcel(
-                new HashMap<>(),
-                new CopyOnWriteArraySet<>(List.of("b", "a", "c")),
-                new TreeMap<>(Map.of(1, 20, 2, 10, 3, 30)).tailMap(1).values()));
-        assertThat(parcel.set()).containsExactly("b", "a", "c");
+    void a_view_keeps_its_order() {
+        NavigableMap<String, Integer> tree = new TreeMap<>(Map.of("a", 20, "b", 10, "c", 30));
+        assertThat(carried(new Parcel(tree, Set.of(), tree.tailMap("a").values()))
+                        .all())
+                .containsExactly(20, 10, 30);
+
+        Map<String, Integer> hashed = new HashMap<>(tree);
+        Parcel parcel = carried(new Parcel(hashed, hashed.keySet(), hashed.values()));
+        assertThat(parcel.set()).containsExactly("a", "b", "c");
         assertThat(parcel.all()).containsExactly(20, 10, 30);
+    }
+
+    @Test
+    void a_list_of_any_class_is_written() {
+        assertThat(carried(new Parcel(Map.of(), Set.of(), new CopyOnWriteArrayList<>(List.of(2, 1))))
+                        .all())
+                .containsExactly(2, 1);
+    }
+
+    @Test
+    void other_collections_are_refused_as_in_a_state() {
+        assertThatThrownBy(() -> carried(new LinkedHashMap<>(4, 1, true))).hasMessageContaining("in access order");
+        for (Set<String> set : List.<Set<String>>of(
+                Collections.newSetFromMap(new TreeMap<>(Courier.ANY_CASE)), new CopyOnWriteArraySet<>())) {
+            assertThatThrownBy(() -> carried(new Parcel(Map.of(), set, List.of())))
+                    .hasMessageContaining("which cannot be copied");
+        }
+    }
+
+    @Test
+    void a_descending_map_needs_the_reversed_comparator() {
+        NavigableMap<String, Integer> map = new TreeMap<>(Courier.ANY_CASE);
+        map.putAll(Map.of("a", 1, "B", 2));
+        assertThat(carried(map.descendingMap()).keySet()).containsExactly("B", "a");
     }
 }

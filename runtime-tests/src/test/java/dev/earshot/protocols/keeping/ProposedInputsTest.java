@@ -33,7 +33,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -102,6 +102,20 @@ class ProposedInputsTest {
             assertThat(results.get(instance - 1).toCompletableFuture().join()).isEqualTo(instance);
         }
     }
+
+    @Test
+    void a_member_refuses_a_map_that_it_cannot_copy() throws IOException {
+        try (var group = new FolderGroup<>(folder, 1, LastVoting<Table>::new, Table.class).startAll()) {
+            assertThatThrownBy(() -> group.get(0)
+                            .propose(1, new Table(new ConcurrentHashMap<>()))
+                            .toCompletableFuture()
+                            .join())
+                    .hasMessageContaining("it is or holds a java.util.concurrent.ConcurrentHashMap")
+                    .hasMessageNotContaining("values(");
+        }
+    }
+
+    record Table(Map<Integer, Integer> rows) {}
 
     @Test
     void a_member_runs_with_the_input_as_it_was_proposed() throws IOException {
@@ -282,15 +296,12 @@ class ProposedInputsTest {
     }
 
     @Test
-    void an_actors_proposal_copies_sets_and_maps_of_any_class() {
-        Map<Integer, List<Integer>> map = new ConcurrentHashMap<>(Map.of(1, batch));
-        Set<Integer> set = new ConcurrentSkipListSet<>(Set.of(2, 3));
-        Held input = proposed(new Held(1, List.of(map, Optional.of(set), Collections.unmodifiableMap(map))));
+    void an_actors_proposal_copies_lists_of_any_class() {
+        List<List<Integer>> lists = new CopyOnWriteArrayList<>(List.of(batch));
+        Held input = proposed(new Held(1, Map.of(1, lists, 2, Collections.unmodifiableList(lists))));
         batch.clear();
-        map.clear();
-        set.clear();
-        assertThat(input.content())
-                .isEqualTo(List.of(Map.of(1, List.of(0)), Optional.of(Set.of(2, 3)), Map.of(1, List.of(0))));
+        lists.clear();
+        assertThat(input.content()).isEqualTo(Map.of(1, List.of(List.of(0)), 2, List.of(List.of(0))));
     }
 
     /** It drops an element whenever it is made. */
@@ -301,15 +312,15 @@ class ProposedInputsTest {
     }
 
     @Test
-    @SuppressWarnings({"ModifyingCollectionWithItself", "IdentityHashMapUsage"}) // these are the bad inputs
+    @SuppressWarnings("ModifyingCollectionWithItself") // a bad input
     void an_actors_proposal_refuses_what_it_cannot_copy() {
         List<Object> cycle = new ArrayList<>();
         cycle.add(cycle);
-        Map<Object, Integer> twice = new IdentityHashMap<>();
-        twice.put(List.of(1), 1);
-        twice.put(List.of(1), 2);
+        Set<List<Integer>> twice = new HashSet<>(List.of(batch, List.of(1)));
+        batch.set(0, 1);
         assertNotProposed(new Held(1, ByteBuffer.allocate(1)), "not known to be immutable");
         assertNotProposed(new Held(1, new ConcurrentLinkedQueue<>()), "ConcurrentLinkedQueue");
+        assertNotProposed(Collections.unmodifiableMap(new ConcurrentHashMap<>()), "ConcurrentHashMap");
         assertNotProposed(cycle, "inside itself");
         assertNotProposed(twice, "two of its keys are equal");
         assertNotProposed(new Tail(List.of(1, 2, 3)), "changes the ids");
@@ -336,6 +347,39 @@ class ProposedInputsTest {
                     .isEqualTo(5);
         } finally {
             kit.shutdownTestKit();
+        }
+    }
+
+    @Test
+    void a_group_without_a_result_names_the_failure() {
+        try (Group<List<Integer>, Integer> group =
+                Group.of(1, Protocol.of(Sharing::new)).start()) {
+            Decisions<Integer> decisions =
+                    group.propose(List.of(batch)).toCompletableFuture().join();
+            assertThatThrownBy(decisions::value).hasMessageContaining("CopyOnWriteArrayList, which cannot be copied");
+        }
+    }
+
+    /** Sends a list that has no copy. */
+    static final class Sharing extends DecidingProcess<List<Integer>, Integer> {
+        @Override
+        protected void init(List<Integer> input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Share());
+        }
+
+        final class Share extends Round<List<Integer>> {
+            @Override
+            public void send(Outbox<List<Integer>> out) {
+                out.broadcast(new CopyOnWriteArrayList<>());
+            }
+
+            @Override
+            public void update(Mailbox<List<Integer>> in) {
+                decide(in.size());
+            }
         }
     }
 

@@ -9,8 +9,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,9 +82,13 @@ public final class ObjectReflection {
                         .isEmpty());
     }
 
-    /** Whether all state of such an object is in fields of the author that reflection can reach. */
+    /**
+     * Whether all state of such an object is in fields of the author that reflection can reach. A collection is no helper
+     * object, since its parts are its elements.
+     */
     static boolean accepts(Class<?> type) {
-        if (isOfJdk(type) || type.isHidden() || Modifier.isAbstract(type.getModifiers())) {
+        boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+        if (isCollection || isOfJdk(type) || type.isHidden() || Modifier.isAbstract(type.getModifiers())) {
             return false;
         }
         for (Class<?> c = type; c != Object.class; c = c.getSuperclass()) {

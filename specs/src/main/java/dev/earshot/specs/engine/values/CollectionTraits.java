@@ -66,11 +66,13 @@ public record CollectionTraits(
             if (type.getName().startsWith("java.util.Collections$Unmodifiable")) {
                 return Origin.WRAPPER;
             }
-            // a set from a map may compare by identity, and a view that is a queue has no form with its order
+            // a set from a map may compare by identity, and no form adds as a queue's view or a reversed set or map
+            // does
             return type.getEnclosingClass() == null
                             || Queue.class.isAssignableFrom(type)
                             || type.getNestHost() == IdentityHashMap.class
                             || type.getSimpleName().equals("SetFromMap")
+                            || (type.getSimpleName().startsWith("Reverse") && !List.class.isAssignableFrom(type))
                     ? Origin.UNKNOWN
                     : Origin.VIEW;
         }

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -35,6 +37,12 @@ final class CollectionViews {
                 && !TELLING.contains(value.getClass().getNestHost());
         Object next = passesOn ? JdkFields.delegate(value) : null;
         return next == null ? value : source(next);
+    }
+
+    /** The map whose values the view shows. */
+    static Object mapOf(Object values) {
+        Object source = source(values);
+        return source instanceof Map<?, ?> ? source : Objects.requireNonNull(JdkFields.delegate(source));
     }
 
     /** Whether it shows a part of another collection. A range of a {@code TreeSet} has the class of the set itself. */

@@ -129,10 +129,10 @@ public final class CompositeValues {
     private static @Nullable Object[] elements(Object value) {
         CollectionForm form = CollectionTraits.of(value).form();
         if (value instanceof Collection<?> all) {
-            // the values of a hash map
-            boolean isBag =
-                    form == CollectionForm.ARRAY_LIST && !(all instanceof List<?>) && !CollectionTraits.hasOrder(all);
-            return form.isUnordered() || isBag ? ContentOrder.sorted(all.toArray(), false) : all.toArray();
+            if (form == CollectionForm.ARRAY_LIST && !(all instanceof List<?>) && !CollectionTraits.hasOrder(all)) {
+                return valuesByKeys(CollectionViews.mapOf(all));
+            }
+            return form.isUnordered() ? ContentOrder.sorted(all.toArray(), false) : all.toArray();
         }
         @Nullable Object[] parts = new Object[CollectionTraits.parts(value)];
         int next = 0;
@@ -141,6 +141,14 @@ public final class CompositeValues {
             parts[next++] = entry.getValue();
         }
         return form.isUnordered() ? ContentOrder.sorted(parts, true) : parts;
+    }
+
+    /** The values of a hash map stay in step with its keys. */
+    private static @Nullable Object[] valuesByKeys(Object map) {
+        @Nullable Object[] pairs = elements(map);
+        @Nullable Object[] values = new Object[pairs.length / 2];
+        Arrays.setAll(values, i -> pairs[2 * i + 1]);
+        return values;
     }
 
     /** The name of a component of a record or a helper class. */

@@ -1,6 +1,5 @@
 package dev.earshot.specs.engine.values;
 
-import dev.earshot.specs.engine.types.ValueKind;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,10 +16,7 @@ public final class CopyableCollections {
      *     follows the word "holds"
      */
     public static void require(Object value) {
-        boolean isCollection = CollectionTraits.isOne(value)
-                || (ValueKind.of(value.getClass()) == ValueKind.OTHER
-                        && (value instanceof Collection<?> || value instanceof Map<?, ?>));
-        if (!isCollection) {
+        if (!(value instanceof Collection<?> || value instanceof Map<?, ?>)) {
             return;
         }
         Object source = CollectionViews.source(value);
@@ -33,6 +29,13 @@ public final class CopyableCollections {
                     + " use the order of insertion, and remove and put a key to move it");
         }
         ComparatorRegistry.key(CollectionTraits.of(value).comparator());
+    }
+
+    /** The same for a value of which only the elements are read. They tell all about a list, whatever its class. */
+    public static void requireUnlessList(Object value) {
+        if (!(value instanceof List<?>)) {
+            require(value);
+        }
     }
 
     @SuppressWarnings({"unchecked", "NonApiType"})

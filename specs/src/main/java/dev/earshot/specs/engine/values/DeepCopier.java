@@ -226,7 +226,7 @@ public final class DeepCopier {
     }
 
     private void check(Object value) {
-        if (isStrict && !(value instanceof Record)) {
+        if (isStrict) {
             CopyableCollections.require(value);
         }
     }

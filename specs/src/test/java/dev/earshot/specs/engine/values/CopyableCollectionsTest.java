@@ -2,9 +2,11 @@ package dev.earshot.specs.engine.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.types.ValueKind;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +17,9 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -124,14 +128,14 @@ class CopyableCollectionsTest {
     }
 
     @Test
-    void an_order_that_java_leaves_open_still_ascends() {
+    void where_java_leaves_the_order_open_keys_ascend_and_values_follow_them() {
         Map<Integer, Integer> fixed = Map.of(64, 1, 1, 3, 32, 2, 17, 4);
         for (Map<Integer, Integer> map : List.of(fixed, new HashMap<>(fixed))) {
             for (Map<Integer, Integer> shown :
                     List.of(map, Collections.unmodifiableMap(map), Collections.synchronizedMap(map))) {
                 assertThat(copy(shown).keySet()).containsExactly(1, 17, 32, 64);
                 assertThat(copy(shown.keySet())).containsExactly(1, 17, 32, 64);
-                assertThat(copy(shown.values())).containsExactly(1, 2, 3, 4);
+                assertThat(copy(shown.values())).containsExactly(3, 4, 2, 1);
             }
         }
         assertThat(copy(Collections.synchronizedSet(new HashSet<>(fixed.keySet()))))
@@ -158,5 +162,89 @@ class CopyableCollectionsTest {
         assertRefused(Collections.unmodifiableList(new CopyOnWriteArrayList<>()), "CopyOnWriteArrayList");
         assertRefused(ConcurrentHashMap.newKeySet(), "ConcurrentHashMap");
         assertThatThrownBy(() -> copy(new ConcurrentHashMap<>())).hasMessageContaining("cannot be copied");
+    }
+
+    @Test
+    void a_collection_of_the_author_is_no_helper_object() {
+        assertThat(ValueKind.of(Nothing.class)).isEqualTo(ValueKind.OTHER);
+        assertRefused(new Nothing(), "Nothing, which cannot be copied");
+    }
+
+    @Test
+    void a_reversed_set_or_map_is_refused_and_a_reversed_list_is_copied() throws ReflectiveOperationException {
+        assumeTrue(Runtime.version().feature() >= 21, "reversed() came with Java 21");
+        assertRefused(reversed(new LinkedHashSet<>()), "cannot be copied");
+        assertRefused(reversed(new LinkedHashMap<>()), "cannot be copied");
+        assertThat(copy(reversed(new ArrayList<>(List.of(1, 2))))).isEqualTo(List.of(2, 1));
+    }
+
+    private static Object reversed(Object collection) throws ReflectiveOperationException {
+        return collection.getClass().getMethod("reversed").invoke(collection);
+    }
+
+    /** A collection without a superclass of the JDK. */
+    private static final class Nothing implements Collection<Object> {
+        @Override
+        public int size() {
+            return 0;
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return true;
+        }
+
+        @Override
+        public boolean contains(Object element) {
+            return false;
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+            return Collections.emptyIterator();
+        }
+
+        @Override
+        public Object[] toArray() {
+            return new Object[0];
+        }
+
+        @Override
+        public <T> T[] toArray(T[] array) {
+            return array;
+        }
+
+        @Override
+        public boolean add(Object element) {
+            return false;
+        }
+
+        @Override
+        public boolean remove(Object element) {
+            return false;
+        }
+
+        @Override
+        public boolean containsAll(Collection<?> others) {
+            return others.isEmpty();
+        }
+
+        @Override
+        public boolean addAll(Collection<?> others) {
+            return false;
+        }
+
+        @Override
+        public boolean removeAll(Collection<?> others) {
+            return false;
+        }
+
+        @Override
+        public boolean retainAll(Collection<?> others) {
+            return false;
+        }
+
+        @Override
+        public void clear() {}
     }
 }
