@@ -5,6 +5,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.specs.engine.plumbing.Sha256;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.MessageDigest;
@@ -223,11 +224,14 @@ public final class CodeIdentity {
                 RoundProcess.class.getProtectionDomain().getCodeSource());
     }
 
-    /** Null if there is no such class: what cannot be loaded cannot run. */
+    /**
+     * Null if there is no such class: what cannot be loaded cannot run. The name may be a piece of a string, which the
+     * launcher of source files refuses as a path.
+     */
     private static Class<?> loaded(String name, ClassLoader loader) {
         try {
             return name.isEmpty() || name.startsWith("[") ? null : Class.forName(name.replace('/', '.'), false, loader);
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | InvalidPathException | LinkageError e) {
             return null;
         }
     }

@@ -75,6 +75,25 @@ class CodeIdentityTest {
     }
 
     @Test
+    void a_string_that_is_no_path_is_no_class() throws IOException, ClassNotFoundException {
+        Path source = Files.writeString(folder.resolve("Asking.java"), "class Asking { String text = \"L\\0;\"; }");
+        Path classes = compile("strings", List.of(source));
+        // it looks for a file, as the launcher of source files does since Java 22
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}) {
+                    @Override
+                    protected Class<?> findClass(String name) throws ClassNotFoundException {
+                        if (!Files.exists(classes.resolve(name + ".class"))) {
+                            throw new ClassNotFoundException(name);
+                        }
+                        return super.findClass(name);
+                    }
+                }) {
+            assertThat(CodeIdentity.of(loader.loadClass("Asking"))).isEqualTo(identityOf("Asking", classes));
+        }
+    }
+
+    @Test
     void a_change_of_a_helper_changes_the_identity() throws IOException, ClassNotFoundException {
         String one = compiled("one", "1");
 
