@@ -94,14 +94,10 @@ final class ContainerCodec implements ValueCodec {
         }
     }
 
-    /** The implied form, unless the value is a map whose keys would then be found or ordered in another way. */
+    /** The implied form, unless the value is a map that finds and places its keys by their order. */
     private CollectionTraits formless(Object value) {
-        if (type.raw() != Map.class) {
-            return implied;
-        }
-        CollectionTraits own = CollectionTraits.of(value);
-        boolean ordersNewKeys = own.form() == CollectionForm.TREE_MAP || own.form() == CollectionForm.ENUM_MAP;
-        return own.comparator() != null || (ordersNewKeys && !implied.readOnly())
+        CollectionTraits own = type.raw() == Map.class ? CollectionTraits.of(value) : implied;
+        return own.form() == CollectionForm.TREE_MAP || own.form() == CollectionForm.ENUM_MAP
                 ? new CollectionTraits(own.form(), implied.readOnly(), own.comparator())
                 : implied;
     }

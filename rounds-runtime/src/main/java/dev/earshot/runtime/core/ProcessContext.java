@@ -27,7 +27,9 @@ import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * One process in a group: what its instances of an algorithm share. Not thread-safe, nor are its machines.
@@ -97,6 +99,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
+
+    /** Each throws for what cannot be written as bytes; null if nothing is written, or all can be. */
+    Consumer<P> stateCheck;
+
+    Consumer<Object> resultCheck;
 
     private final Context site;
 
@@ -259,6 +266,19 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     @Internal
     public Object copyOfResult(Object result) {
         return protocol.copyOfOutput(result, pristine);
+    }
+
+    /**
+     * Checks each state at the end of its step. States are written later, together with those of other instances, where
+     * a failure would stop them all.
+     */
+    public void checkStates(Consumer<P> check) {
+        stateCheck = check;
+    }
+
+    /** Checks each output when it is read, for the same reason. One of an immutable type needs no check. */
+    public void checkResults(Consumer<Object> check) {
+        resultCheck = ProtocolStructure.exchangesMutable(protocol) ? check : null;
     }
 
     /** How rounds are run. */

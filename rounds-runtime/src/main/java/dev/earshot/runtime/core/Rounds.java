@@ -265,6 +265,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         run();
         running = INIT;
         context.updates.init(host, input);
+        checkState();
         running = NONE;
         effects.started();
         effects.persist(0);
@@ -860,6 +861,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         int round = current;
         running = UPDATE;
         context.updates.update(host, kind, inbox.messages());
+        checkState();
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
@@ -886,6 +888,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    private void checkState() {
+        if (context.stateCheck != null) {
+            context.stateCheck.accept(host.process());
+        }
+    }
+
     /** A round that swift closed contains its wait, which grows with the timeout. */
     private boolean learnsFromCatchingUp() {
         return !context.isSwift;
@@ -895,6 +903,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = OUTPUT;
         Optional<?> output = host.output();
         boolean present = output.isPresent();
+        if (present && context.resultCheck != null) {
+            context.resultCheck.accept(output.get());
+        }
         running = NONE;
         if (present) {
             if (sidelined != null) {

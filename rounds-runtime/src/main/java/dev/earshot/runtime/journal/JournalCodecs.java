@@ -5,6 +5,8 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.function.Function;
@@ -57,6 +59,15 @@ public final class JournalCodecs {
     public static JournalCodecs of(Protocol<?> protocol, Class<?> values) {
         return new JournalCodecs(
                 Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values), AliasCodec.isNeeded(protocol));
+    }
+
+    /** Lets the steps of the process fail if they leave what cannot be written. Of states, only mutable ones can be such. */
+    <P extends RoundProcess<?, ?>> void guard(ProcessContext<P> context) {
+        if (hasAliases) {
+            context.checkStates(
+                    process -> states.bytes(context.protocol().fields().values(process)));
+        }
+        context.checkResults(results::bytes);
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {

@@ -75,6 +75,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         this.header = JournalHeader.of(context.self().index(), identity);
         this.context = context;
         this.codecs = codecs;
+        codecs.guard(context);
         this.fileBytes = fileBytes;
         disk.folder().ifPresent(any -> H2Version.require());
         this.archive =

@@ -8,6 +8,7 @@ import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.values.Uncopyable;
 import dev.earshot.specs.lockstep.Protocol;
@@ -348,9 +349,9 @@ public final class Wire {
             bytes = inputs.bytes(value);
             copy = inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
-            String why = e.getCause() instanceof Uncopyable
-                    ? "it is or holds " + e.getMessage()
-                    : e.getMessage() + "; values(…) names the type of the values";
+            String why = (e.getCause() instanceof Uncopyable ? "it is or holds " : "")
+                    + e.getMessage()
+                    + (e instanceof ProtocolException ? "" : "; values(…) names the type of the values");
             throw new IllegalArgumentException(
                     StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + why, e);
         }
@@ -359,6 +360,11 @@ public final class Wire {
                     + LARGEST_INPUT + "; propose its hash or its key");
         }
         return new Frame.Input(process, group, instance, copy);
+    }
+
+    /** Throws a {@link ProtocolException} if the result cannot be written as bytes. */
+    public void requireWritableResult(Object result) {
+        outputs.write(result, new ByteWriter());
     }
 
     /**

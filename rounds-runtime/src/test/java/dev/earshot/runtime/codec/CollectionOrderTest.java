@@ -8,6 +8,7 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,6 +64,25 @@ class CollectionOrderTest {
         map.put("a", 2);
         assertThat(carried(map).get("A")).isEqualTo(2);
         assertThat(carried(Collections.synchronizedMap(map)).get("A")).isEqualTo(2);
+    }
+
+    /** Its order does not tell all apart that {@code equals} does. */
+    record Version(int number, String author) implements Comparable<Version> {
+        @Override
+        public int compareTo(Version other) {
+            return Integer.compare(number, other.number);
+        }
+    }
+
+    record Versions(Map<Version, Integer> sizes) {}
+
+    @Test
+    void a_sorted_map_in_a_value_finds_its_keys_by_their_order() {
+        Codec<Object> values = Codec.ofInputs(Protocol.of(ToyLastVoting<String>::new), Versions.class);
+        Versions given = new Versions(new TreeMap<>(Map.of(new Version(2, "x"), 5)));
+        Versions read = (Versions) values.read(new ByteReader(values.bytes(given)));
+        assertThat(read.sizes().get(new Version(2, "y"))).isEqualTo(5);
+        assertThatThrownBy(read.sizes()::clear).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class ComparatorRegistry {
     /** What to say of a comparator without a number. */
     public static final String UNNUMBERED =
-            "the comparator of a sorted collection cannot be stored; keep it in a static final field of the process, or make the collection where its field is declared";
+            "the comparator of a sorted collection cannot be stored; keep it in a static final field of the process, or make the collection where its field is declared;"
+                    + " if the algorithm is not yours, use the natural order or a linked collection";
 
     private static final int MOST_PARTS = 1_000;
     private static final Map<Comparator<?>, List<Object>> KEYS = Collections.synchronizedMap(new WeakHashMap<>());

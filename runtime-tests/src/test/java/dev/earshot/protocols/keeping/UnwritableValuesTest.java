@@ -1,0 +1,104 @@
+package dev.earshot.protocols.keeping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A value that cannot be written as bytes fails its instance, and the member goes on. */
+@Timeout(600)
+class UnwritableValuesTest {
+    @TempDir
+    Path folder;
+
+    enum Place {
+        NOWHERE,
+        INIT,
+        UPDATE,
+        OUTPUT
+    }
+
+    /** Uses a comparator without a number in the place that its input names. */
+    static final class Sorting extends RoundProcess<Place, Map<String, Integer>> {
+        Place place;
+        Set<String> names;
+        boolean done;
+
+        private Comparator<String> order(Place here) {
+            return place == here ? Comparator.comparing(String::length) : null;
+        }
+
+        @Override
+        protected void init(Place input) {
+            place = input;
+            names = new TreeSet<>(order(Place.INIT));
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Sort());
+        }
+
+        @Override
+        protected Optional<Map<String, Integer>> output() {
+            return done ? Optional.of(new TreeMap<>(order(Place.OUTPUT))) : Optional.empty();
+        }
+
+        final class Sort extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                names = new TreeSet<>(order(Place.UPDATE));
+                done = true;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INIT", "UPDATE", "OUTPUT"})
+    void with_a_journal(Place place) throws IOException {
+        try (var group = new FolderGroup<>(folder, 1, Sorting::new, Integer.class).startAll()) {
+            assertOnlyItsInstanceFails(group, place);
+            group.stop(0);
+            assertThat(group.startAll().decide(3, Place.NOWHERE)).containsExactly(Map.of());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "OUTPUT")
+    void without_a_journal(Place place) throws IOException {
+        try (var group = new FolderGroup<>(folder, 1, Sorting::new, Integer.class)) {
+            group.configure("journal = none\n");
+            assertOnlyItsInstanceFails(group.startAll(), place);
+        }
+    }
+
+    private static void assertOnlyItsInstanceFails(FolderGroup<Place, Map<String, Integer>> group, Place place) {
+        assertThatThrownBy(() -> group.decide(1, place))
+                .cause()
+                .isInstanceOf(ProcessFailure.class)
+                .hasMessageContaining("the comparator of a sorted collection cannot be stored");
+        assertThat(group.decide(2, Place.NOWHERE)).containsExactly(Map.of());
+    }
+}
