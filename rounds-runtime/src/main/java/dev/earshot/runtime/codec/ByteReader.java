@@ -11,7 +11,7 @@ import java.util.Arrays;
 @Internal
 public final class ByteReader {
     /** The maximum nesting depth of values. */
-    private static final int DEEPEST = 256;
+    static final int DEEPEST = 256;
 
     private final byte[] bytes;
     private int next;

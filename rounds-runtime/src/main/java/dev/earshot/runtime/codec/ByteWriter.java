@@ -1,5 +1,6 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 
@@ -12,6 +13,8 @@ import java.util.Arrays;
 public final class ByteWriter {
     private byte[] bytes = new byte[256];
     private int size;
+    /** Outside {@link #writeLimited} it never comes near the limit. */
+    private int depth = Integer.MIN_VALUE;
 
     /** Writes one byte. */
     public void writeByte(int value) {
@@ -63,5 +66,27 @@ public final class ByteWriter {
     /** Keeps only this many leading bytes. */
     public void cut(int kept) {
         size = kept;
+    }
+
+    /** Writes a value that every {@link ByteReader} can read, or throws. Other values may nest to any depth. */
+    void writeLimited(ValueCodec codec, Object value) {
+        depth = 0;
+        try {
+            codec.write(value, this);
+        } finally {
+            depth = Integer.MIN_VALUE;
+        }
+    }
+
+    /** Goes into a value that has others in it, where the reader does. */
+    void enter() {
+        if (++depth > ByteReader.DEEPEST) {
+            throw new ProtocolException("values are nested deeper than " + ByteReader.DEEPEST
+                    + ", so they cannot be written as bytes; use a List in place of a long chain");
+        }
+    }
+
+    void leave() {
+        depth--;
     }
 }

@@ -84,6 +84,7 @@ final class ContainerCodec implements ValueCodec {
             }
         }
         out.writeNumber(parts.length / elements.length);
+        out.enter();
         for (int i = 0; i < parts.length; i++) {
             if (marked) {
                 out.writeByte(parts[i] == null ? 0 : 1);
@@ -92,6 +93,7 @@ final class ContainerCodec implements ValueCodec {
                 elements[i % elements.length].write(parts[i], out);
             }
         }
+        out.leave();
     }
 
     /** The implied form, unless the value is a map that finds and places its keys by their order. */

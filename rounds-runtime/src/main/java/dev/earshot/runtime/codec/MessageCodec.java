@@ -57,7 +57,7 @@ public final class MessageCodec {
     /** Writes a message of the round with this number. */
     public void write(int round, Object message, ByteWriter out) {
         try {
-            rounds[order.place(round)].write(message, out);
+            out.writeLimited(rounds[order.place(round)], message);
         } catch (ProtocolException e) {
             throw new ProtocolException(senders.apply(round) + ": " + e.getMessage(), e);
         }

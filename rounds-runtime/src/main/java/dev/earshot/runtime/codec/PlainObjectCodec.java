@@ -31,6 +31,7 @@ final class PlainObjectCodec implements ValueCodec {
             out.writeByte(0);
         }
         @Nullable Object[] parts = CompositeValues.of(value);
+        out.enter();
         for (int i = 0; i < parts.length; i++) {
             if (parts[i] == null && !nulls) {
                 throw new ProtocolException(type.getName() + "." + CompositeValues.name(type, i)
@@ -38,6 +39,7 @@ final class PlainObjectCodec implements ValueCodec {
             }
             fields[i].write(parts[i], out);
         }
+        out.leave();
     }
 
     @Override

@@ -312,7 +312,9 @@ final class ValueCodecs {
         public void write(Object value, ByteWriter out) {
             Optional<?> option = (Optional<?>) value;
             out.writeByte(option.isPresent() ? 1 : 0);
+            out.enter();
             option.ifPresent(it -> content.write(it, out));
+            out.leave();
         }
 
         @Override
@@ -329,7 +331,9 @@ final class ValueCodecs {
         public void write(Object value, ByteWriter out) {
             List<?> list = (List<?>) value;
             out.writeNumber(list.size());
+            out.enter();
             list.forEach(it -> element.write(it, out));
+            out.leave();
         }
 
         @Override
@@ -351,10 +355,12 @@ final class ValueCodecs {
         public void write(Object value, ByteWriter out) {
             Map<?, ?> map = (Map<?, ?>) value;
             out.writeNumber(map.size());
+            out.enter();
             map.forEach((key, it) -> {
                 keys.write(key, out);
                 values.write(it, out);
             });
+            out.leave();
         }
 
         @Override
@@ -402,7 +408,9 @@ final class ValueCodecs {
                         + " its sealed type permits 256 classes before it; group them in sealed interfaces");
             }
             out.writeByte(i);
+            out.enter();
             codecs[i].write(value, out);
+            out.leave();
         }
 
         @Override
@@ -420,6 +428,7 @@ final class ValueCodecs {
             if (codecs.length == 0) {
                 out.writeByte(0);
             }
+            out.enter();
             for (int i = 0; i < codecs.length; i++) {
                 Object part = type.get(value, i);
                 if (part == null && !nulls) {
@@ -428,6 +437,7 @@ final class ValueCodecs {
                 }
                 codecs[i].write(part, out);
             }
+            out.leave();
         }
 
         @Override

@@ -27,7 +27,6 @@ import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.ProtocolStructure;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -276,9 +275,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         stateCheck = check;
     }
 
-    /** Checks each output when it is read, for the same reason. One of an immutable type needs no check. */
+    /** Checks each output when it is read, for the same reason. */
     public void checkResults(Consumer<Object> check) {
-        resultCheck = ProtocolStructure.exchangesMutable(protocol) ? check : null;
+        resultCheck = check;
     }
 
     /** How rounds are run. */

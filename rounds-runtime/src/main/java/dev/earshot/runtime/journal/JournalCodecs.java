@@ -8,7 +8,9 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,11 +46,16 @@ public final class JournalCodecs {
     private final Codec<Object[]> states;
     private final Codec<Object> results;
     private final boolean hasAliases;
+    private final boolean mayRefuseStates;
+    private final boolean mayRefuseResults;
 
-    private JournalCodecs(Codec<Object[]> states, Codec<Object> results, boolean hasAliases) {
-        this.hasAliases = hasAliases;
-        this.states = states;
-        this.results = results;
+    private JournalCodecs(Protocol<?> protocol, Class<?> values) {
+        this.states = Codec.ofStates(protocol, values);
+        this.results = Codec.ofOutputs(protocol, values);
+        this.hasAliases = AliasCodec.isNeeded(protocol);
+        TypeResolver open = TypeResolver.of(protocol.type());
+        this.mayRefuseStates = ProtocolStructure.fields(protocol, open).stream().anyMatch(Codec::mayRefuse);
+        this.mayRefuseResults = Codec.mayRefuse(open.output());
     }
 
     /**
@@ -57,17 +64,18 @@ public final class JournalCodecs {
      * @throws dev.earshot.specs.ProtocolException if states or results cannot be written as bytes
      */
     public static JournalCodecs of(Protocol<?> protocol, Class<?> values) {
-        return new JournalCodecs(
-                Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values), AliasCodec.isNeeded(protocol));
+        return new JournalCodecs(protocol, values);
     }
 
-    /** Lets the steps of the process fail if they leave what cannot be written. Of states, only mutable ones can be such. */
+    /** Lets the steps of the process fail if they leave what cannot be written. */
     <P extends RoundProcess<?, ?>> void guard(ProcessContext<P> context) {
-        if (hasAliases) {
-            context.checkStates(
-                    process -> states.bytes(context.protocol().fields().values(process)));
+        if (mayRefuseStates) {
+            context.checkStates(process ->
+                    states.requireWritable(context.protocol().fields().values(process)));
         }
-        context.checkResults(results::bytes);
+        if (mayRefuseResults) {
+            context.checkResults(results::requireWritable);
+        }
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {

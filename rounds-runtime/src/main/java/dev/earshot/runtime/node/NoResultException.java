@@ -10,7 +10,7 @@ public final class NoResultException extends RuntimeException {
     NoResultException(long instance) {
         super(
                 "the member has no result in instance " + instance
-                        + ": the result is no longer retained, the instance was dropped at a full member, the"
+                        + ": the result is no longer retained, the instance has failed here or was dropped at a full member, the"
                         + " member has since lost its journal, or another member has a result that may not be told; ask another member, or go on with a higher number");
     }
 }

@@ -116,7 +116,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         ModelContext site = ModelContext.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
         this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
-        context.checkResults(blueprint.wire::requireWritableResult);
+        blueprint.wire.guard(context);
         int retained = Groups.share(blueprint.groups, settings.retained(disk != null));
         this.journal = Optional.ofNullable(disk)
                 .map(it -> new JournalFile<>(

@@ -5,11 +5,13 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
+import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.values.Uncopyable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
@@ -362,9 +364,11 @@ public final class Wire {
         return new Frame.Input(process, group, instance, copy);
     }
 
-    /** Throws a {@link ProtocolException} if the result cannot be written as bytes. */
-    public void requireWritableResult(Object result) {
-        outputs.write(result, new ByteWriter());
+    /** Lets the steps of the process fail if their result cannot be sent. */
+    public void guard(ProcessContext<?> context) {
+        if (Codec.mayRefuse(TypeResolver.of(context.protocol().type()).output())) {
+            context.checkResults(outputs::requireWritable);
+        }
     }
 
     /**

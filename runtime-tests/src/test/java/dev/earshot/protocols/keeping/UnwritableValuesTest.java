@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,12 +87,69 @@ class UnwritableValuesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = "OUTPUT")
-    void without_a_journal(Place place) throws IOException {
+    @Test
+    void without_a_journal() throws IOException {
         try (var group = new FolderGroup<>(folder, 1, Sorting::new, Integer.class)) {
             group.configure("journal = none\n");
-            assertOnlyItsInstanceFails(group.startAll(), place);
+            assertOnlyItsInstanceFails(group.startAll(), Place.OUTPUT);
+        }
+    }
+
+    record Chain(Optional<Chain> rest) {
+        /** Each link is two levels. */
+        static Chain of(int links) {
+            Chain chain = new Chain(Optional.empty());
+            for (int i = 1; i < links; i++) {
+                chain = new Chain(Optional.of(chain));
+            }
+            return chain;
+        }
+    }
+
+    record Links(int kept, int sent) {}
+
+    static final class Chaining extends DecidingProcess<Links, Integer> {
+        Chain kept;
+        int sent;
+
+        @Override
+        protected void init(Links input) {
+            kept = Chain.of(input.kept());
+            sent = input.sent();
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Show());
+        }
+
+        final class Show extends Round<Chain> {
+            @Override
+            public void send(Outbox<Chain> out) {
+                out.broadcast(Chain.of(sent));
+            }
+
+            @Override
+            public void update(Mailbox<Chain> in) {
+                if (in.isComplete()) {
+                    decide(sent);
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_chain_may_be_as_long_as_others_can_read() throws IOException {
+        try (var group = new FolderGroup<>(folder, 2, Chaining::new, Integer.class).startAll()) {
+            long instance = 1;
+            for (Links links : List.of(new Links(129, 1), new Links(5000, 1), new Links(1, 129), new Links(1, 5000))) {
+                long number = instance++;
+                assertThatThrownBy(() -> group.decide(number, links))
+                        .cause()
+                        .isInstanceOf(ProcessFailure.class)
+                        .hasMessageContaining("nested deeper than 256");
+            }
+            assertThat(group.decide(instance, new Links(128, 128))).containsExactly(128, 128);
         }
     }
 
