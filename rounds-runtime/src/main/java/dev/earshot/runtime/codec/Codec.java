@@ -1,7 +1,6 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Protocol;
@@ -67,14 +66,6 @@ public final class Codec<T> {
             Arrays.setAll(state, i -> fields[i].read(in));
             return state;
         }
-    }
-
-    /**
-     * Whether some values of such a type cannot be written, as with an unknown comparator or in a long chain. That leaves
-     * out the values of a type parameter, which have been read as inputs.
-     */
-    public static boolean mayRefuse(ValueType type) {
-        return type.isMutable() || TypePath.of(type).recursion().isPresent();
     }
 
     /** Throws a {@link dev.earshot.specs.ProtocolException} unless the value can be written for any reader. */

@@ -8,6 +8,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
@@ -46,16 +47,16 @@ public final class JournalCodecs {
     private final Codec<Object[]> states;
     private final Codec<Object> results;
     private final boolean hasAliases;
+    /** Whether a state may hold an unknown comparator or a long chain. Values of a type parameter were read as inputs. */
     private final boolean mayRefuseStates;
-    private final boolean mayRefuseResults;
 
     private JournalCodecs(Protocol<?> protocol, Class<?> values) {
         this.states = Codec.ofStates(protocol, values);
         this.results = Codec.ofOutputs(protocol, values);
         this.hasAliases = AliasCodec.isNeeded(protocol);
-        TypeResolver open = TypeResolver.of(protocol.type());
-        this.mayRefuseStates = ProtocolStructure.fields(protocol, open).stream().anyMatch(Codec::mayRefuse);
-        this.mayRefuseResults = Codec.mayRefuse(open.output());
+        this.mayRefuseStates = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
+                .anyMatch(type ->
+                        type.isMutable() || TypePath.of(type).recursion().isPresent());
     }
 
     /**
@@ -73,9 +74,7 @@ public final class JournalCodecs {
             context.checkStates(process ->
                     states.requireWritable(context.protocol().fields().values(process)));
         }
-        if (mayRefuseResults) {
-            context.checkResults(results::requireWritable);
-        }
+        context.checkResults(results::requireWritable);
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {

@@ -11,7 +11,6 @@ import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.values.Uncopyable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
@@ -366,9 +365,7 @@ public final class Wire {
 
     /** Lets the steps of the process fail if their result cannot be sent. */
     public void guard(ProcessContext<?> context) {
-        if (Codec.mayRefuse(TypeResolver.of(context.protocol().type()).output())) {
-            context.checkResults(outputs::requireWritable);
-        }
+        context.checkResults(outputs::requireWritable);
     }
 
     /**

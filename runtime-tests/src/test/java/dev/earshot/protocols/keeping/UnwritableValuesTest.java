@@ -153,6 +153,43 @@ class UnwritableValuesTest {
         }
     }
 
+    static final class Wrapping<V> extends DecidingProcess<V, Optional<V>> {
+        V given;
+
+        @Override
+        protected void init(V input) {
+            given = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Wrap());
+        }
+
+        final class Wrap extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                decide(Optional.of(given));
+            }
+        }
+    }
+
+    @Test
+    void a_result_may_be_too_deep_although_its_input_is_not() throws IOException {
+        try (var group = new FolderGroup<>(folder, 1, Wrapping<Chain>::new, Chain.class).startAll()) {
+            assertThatThrownBy(() -> group.decide(1, Chain.of(128)))
+                    .cause()
+                    .isInstanceOf(ProcessFailure.class)
+                    .hasMessageContaining("nested deeper than 256");
+            assertThat(group.decide(2, Chain.of(2))).containsExactly(Optional.of(Chain.of(2)));
+        }
+    }
+
     private static void assertOnlyItsInstanceFails(FolderGroup<Place, Map<String, Integer>> group, Place place) {
         assertThatThrownBy(() -> group.decide(1, place))
                 .cause()
