@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Sums the outcomes of a run's instances as they end, on any thread. */
 final class InstanceCounts {
@@ -110,14 +109,8 @@ final class InstanceCounts {
         PidSet ofUnknownOrigin = ResultOrigins.ofUnknownOrigin(decisions);
         remembering = remembering.or(ofUnknownOrigin);
         remembered += ofUnknownOrigin.size();
-        // a client has no record, and results that members remember from before are not among its values
-        Stream<String> shown = decisions.record().isEmpty()
-                ? decisions.outcomes().stream()
-                        .flatMap(outcome -> outcome.value().stream())
-                        .map(StateFields::show)
-                        .distinct()
-                : decisions.values().stream().map(StateFields::show);
-        String values = shown.sorted().collect(Collectors.joining(" and "));
+        String values =
+                decisions.values().stream().map(StateFields::show).sorted().collect(Collectors.joining(" and "));
         results.merge(values.isEmpty() ? "nothing" : values, 1, Integer::sum);
         decisions.outcomes().stream()
                 .mapToInt(outcome -> outcome.round() + 1)

@@ -75,17 +75,17 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     /**
-     * The results that processes put out themselves, each once, in the order of the processes. They are compared by
-     * content and string form, not by the {@code equals} of an author's class.
+     * The results that processes put out, learned or remember, each once, in the order of the processes. They are
+     * compared by content and string form, not by the {@code equals} of an author's class.
      */
     @SuppressWarnings("unchecked")
     @Override
     public DecidedValues<O> values() {
         DecidedValues<O> values = new DecidedValues<>();
         for (int p = 0; p < results.n(); p++) {
-            Object own = results.ownValue(p);
-            if (own != null && !holds(values, own)) {
-                values.add((O) own);
+            Object value = results.value(p);
+            if (value != null && !holds(values, value)) {
+                values.add((O) value);
             }
         }
         return values;
@@ -109,9 +109,9 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     }
 
     /**
-     * The common result of all processes that have output one.
+     * The common result of all processes that have one.
      *
-     * @throws IllegalStateException if no process has put one out, or two have different ones
+     * @throws IllegalStateException if no process has one, or two have different ones
      */
     public O value() {
         List<O> values = values();

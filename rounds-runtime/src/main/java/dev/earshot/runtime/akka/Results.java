@@ -57,9 +57,9 @@ final class Results {
         return false;
     }
 
-    /** What the process put out itself; null if it did not. */
-    Object ownValue(int process) {
-        return rounds[process] <= 0 ? null : values[process] instanceof Both both ? both.output() : values[process];
+    /** What the process put out or learned; null if it has no result. */
+    Object value(int process) {
+        return rounds[process] == 0 ? null : values[process] instanceof Both both ? both.output() : values[process];
     }
 
     @SuppressWarnings("unchecked")
