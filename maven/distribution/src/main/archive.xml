@@ -47,7 +47,8 @@
         <include>specs/src/main/java/dev/earshot/specs/Consensus.java</include>
         <include>replicated-log/src/main/java/dev/earshot/log/protocol/SlotPaxos.java</include>
         <include>verifier/src/main/java/dev/earshot/verifier/pipeline/VerificationPipeline.java</include>
-        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/ProofGate.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/verdicts/ProofGate.java</include>
+        <include>verifier/src/main/java/dev/earshot/verifier/pipeline/setup/OptionalStep.java</include>
         <include>verifier/src/main/java/dev/earshot/verifier/pipeline/crosscheck/RequiredCheck.java</include>
       </includes>
       <!-- what trying the examples in a clone leaves behind; some of it is private keys -->

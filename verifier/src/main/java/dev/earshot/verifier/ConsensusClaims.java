@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.ToldResults;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,6 +50,21 @@ public final class ConsensusClaims {
         return spec.terminations().stream()
                 .anyMatch(phases -> phases.links().stream()
                         .anyMatch(link -> phases.nameOf(link).equals(name) && allDecided.isInstance(link.claim())));
+    }
+
+    /** All results are one output, so these two claims hold of told results if they hold of computed ones. */
+    public static boolean justifiesTelling(Claim<?> claim) {
+        return isAgreement(claim) || isIrrevocability(claim);
+    }
+
+    /** Whether it is {@link Consensus#agreement}. */
+    public static boolean isAgreement(Claim<?> claim) {
+        return Consensus.agreement().getClass().isInstance(ToldResults.code(claim));
+    }
+
+    /** Whether it is {@link Consensus#irrevocability}. */
+    public static boolean isIrrevocability(Claim<?> claim) {
+        return Consensus.irrevocability().getClass().isInstance(ToldResults.code(claim));
     }
 
     private static Object predicate(Claim<?> claim) {

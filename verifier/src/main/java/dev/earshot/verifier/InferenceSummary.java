@@ -1,12 +1,14 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param addLemmas adds the lemmas to another reading of the protocol, as claims that are still to be proved
  * @param open the claim whose goal the search could not close
  * @param unexamined the claims for which nothing was inferred, since another claim is refuted
- * @param without verifies again, from the stated invariants alone
+ * @param inputs with these, a caller can verify again from the stated invariants alone
  * @hidden
  */
 @Internal
@@ -29,4 +31,7 @@ public record InferenceSummary(
         UnaryOperator<RoundSystem> addLemmas,
         Optional<String> open,
         Set<String> unexamined,
-        Supplier<Report> without) {}
+        Inputs inputs) {
+    /** What the verification was given. */
+    public record Inputs(Protocol<?> protocol, Options options, Reader reader, ProofStore store) {}
+}

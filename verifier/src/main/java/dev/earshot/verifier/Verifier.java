@@ -8,6 +8,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.pipeline.Verifications;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
 import dev.earshot.verifier.pipeline.setup.TerminationHelp;
+import dev.earshot.verifier.pipeline.setup.VerificationMode;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaDirectory;
@@ -70,7 +71,7 @@ public final class Verifier {
      * @see Report#inferred()
      */
     public Verifier inferring(boolean infers) {
-        return in(infers ? InferenceMode.PROVE : InferenceMode.OFF);
+        return new Verifier(setup.with(infers ? InferenceMode.PROVE : InferenceMode.OFF, setup.lemmas()));
     }
 
     /**
@@ -80,19 +81,7 @@ public final class Verifier {
      */
     @Internal
     public Verifier assumingOthers() {
-        return in(InferenceMode.OTHERS_GIVEN);
-    }
-
-    private Verifier in(InferenceMode mode) {
-        return new Verifier(new VerificationSetup(
-                setup.options(),
-                setup.progress(),
-                setup.reader(),
-                setup.store(),
-                setup.second(),
-                mode,
-                setup.lemmas(),
-                setup.help()));
+        return new Verifier(setup.with(InferenceMode.OFF, setup.lemmas()).with(VerificationMode.ALONE));
     }
 
     /**
@@ -131,15 +120,7 @@ public final class Verifier {
      * @since 0.6.0
      */
     public Verifier withLemmas(Path folder, boolean saves) {
-        return new Verifier(new VerificationSetup(
-                setup.options(),
-                setup.progress(),
-                setup.reader(),
-                setup.store(),
-                setup.second(),
-                InferenceMode.PROVE,
-                Optional.of(new LemmaDirectory(folder, saves)),
-                setup.help()));
+        return new Verifier(setup.with(InferenceMode.PROVE, Optional.of(new LemmaDirectory(folder, saves))));
     }
 
     /**
@@ -216,6 +197,8 @@ public final class Verifier {
 
     private Report verified(Protocol<?> protocol, Set<String> claims) {
         UncheckedClaims.refuse(protocol);
-        return scheduled(scheduler -> Verifications.verify(protocol, claims, setup, scheduler));
+        // where all claims are asked for, none is left to take as given
+        VerificationSetup fitting = claims.isEmpty() ? setup.with(VerificationMode.FULL) : setup;
+        return scheduled(scheduler -> Verifications.verify(protocol, claims, fitting, scheduler));
     }
 }

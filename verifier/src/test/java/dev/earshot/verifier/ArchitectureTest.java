@@ -1,11 +1,15 @@
 package dev.earshot.verifier;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,9 +24,12 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.earshot.specs.InitialisationOrder;
+import dev.earshot.verifier.pipeline.setup.OptionalStep;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 @ArchTag("medium")
@@ -65,6 +72,59 @@ class ArchitectureTest {
                 .beFreeOfCycles()
                 .check(classes.that(not(belongToAnyOf(Verifier.class))));
     }
+
+    @ArchTest
+    static final ArchRule no_verdict_reads_the_search_or_the_advice = apart("verdicts", "search", "advice");
+
+    @ArchTest
+    static final ArchRule the_search_reads_no_verdict_and_no_advice = apart("search", "verdicts", "advice");
+
+    @ArchTest
+    static void that_advice_reads_verdicts_is_seen(JavaClasses classes) {
+        assertThat(apart("advice", "verdicts").evaluate(classes).hasViolation()).isTrue();
+    }
+
+    private static ArchRule apart(String user, String... others) {
+        return noClasses()
+                .that(stage("pipeline." + user))
+                .should()
+                .dependOnClassesThat(
+                        stage(Stream.of(others).map("pipeline."::concat).toArray(String[]::new)));
+    }
+
+    /** The solver's verdicts on obligations come from {@code proof}. */
+    @ArchTest
+    static final ArchRule only_verdicts_and_proofs_say_proved = noClasses()
+            .that(stage("pipeline").and(not(stage("pipeline.verdicts", "pipeline.proof"))))
+            .should()
+            .callConstructorWhere(target(owner(equivalentTo(Verdict.Proved.class))));
+
+    @ArchTest
+    static final ArchRule only_the_table_of_steps_knows_what_a_quick_check_leaves_out = noClasses()
+            .that(not(belongToAnyOf(VerificationSetup.class, Options.class)))
+            .should()
+            .callMethod(Options.class, "quick");
+
+    @ArchTest
+    static final ArchRule nobody_asks_for_the_mode = noClasses().should().callMethod(VerificationSetup.class, "mode");
+
+    @ArchTest
+    static void each_row_of_the_table_of_steps_is_asked_for(JavaClasses classes) {
+        JavaClass table = classes.get(OptionalStep.class);
+
+        assertThat(OptionalStep.values())
+                .allSatisfy(step -> assertThat(table.getField(step.name()).getAccessesToSelf())
+                        .as(step.name())
+                        .anyMatch(access -> !access.getOriginOwner().equals(table)));
+    }
+
+    /** Reading it would run code, as a supplier of another report would. */
+    @ArchTest
+    static final ArchRule a_report_defers_no_work = noFields()
+            .that()
+            .areDeclaredInClassesThat(belongToAnyOf(Report.class, ReportDetails.class, InferenceSummary.class))
+            .should()
+            .haveRawType(Supplier.class);
 
     private static DescribedPredicate<JavaClass> stage(String... packages) {
         return resideInAnyPackage(Stream.of(packages)

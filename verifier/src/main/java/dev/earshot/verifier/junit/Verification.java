@@ -1,10 +1,14 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.verifier.ClaimAccounting;
+import dev.earshot.verifier.InferenceSummary;
 import dev.earshot.verifier.Place;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.Refusal;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.prove.session.Memo;
 import dev.earshot.verifier.report.Replays;
 import dev.earshot.verifier.report.ReportStyle;
 import dev.earshot.verifier.report.Reports;
@@ -27,6 +31,7 @@ public final class Verification {
 
     private final Report report;
     private final Replays replays;
+    private final Memo<InferenceSummary.Inputs, Report> withoutInference = new Memo<>(this::verifyWithoutInference);
 
     private Verification(Report report, Replays replays) {
         this.report = report;
@@ -113,8 +118,14 @@ public final class Verification {
 
     private boolean isMetWithoutInference(Expectation expectation) {
         return report.details().inferred().stream()
-                .flatMap(inferred -> inferred.without().get().claims().stream())
+                .flatMap(inferred -> withoutInference.of(inferred.inputs()).claims().stream())
                 .anyMatch(claim -> claim.name().equals(expectation.claim()) && expectation.isMetBy(claim.verdict()));
+    }
+
+    private Report verifyWithoutInference(InferenceSummary.Inputs inputs) {
+        return new Verifier(inputs.options(), Progress.none(), inputs.reader(), inputs.store())
+                .inferring(false)
+                .verify(inputs.protocol(), report.details().asked());
     }
 
     private void assertReadable() {

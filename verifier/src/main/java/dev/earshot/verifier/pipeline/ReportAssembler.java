@@ -7,7 +7,6 @@ import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.InferenceSummary;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Place;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.ReportDetails;
@@ -16,14 +15,20 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.constructors.UnprovedConstructors;
 import dev.earshot.verifier.infer.auxiliary.AuxiliaryInvariants;
 import dev.earshot.verifier.logic.transition.RoundSystem;
-import dev.earshot.verifier.pipeline.ProofGate.FinalVerdicts;
+import dev.earshot.verifier.pipeline.advice.LivenessTasks;
+import dev.earshot.verifier.pipeline.advice.SpecificationNotes;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.runs.RefusedCodeSearch;
-import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.search.ProofAttempt;
+import dev.earshot.verifier.pipeline.search.ProofModel;
+import dev.earshot.verifier.pipeline.search.SystemProofs;
+import dev.earshot.verifier.pipeline.setup.OptionalStep;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
-import dev.earshot.verifier.prove.session.Memo;
+import dev.earshot.verifier.pipeline.verdicts.ClaimNames;
+import dev.earshot.verifier.pipeline.verdicts.ProofGate.FinalVerdicts;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.DisjointQuorums;
@@ -50,28 +55,22 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final String className;
     private final Set<String> asked;
+    private final VerificationServices services;
     private final VerificationSetup setup;
     private final VerificationScheduler scheduler;
-    private final boolean isPart;
 
     /**
      * Starts the clock of the verification.
      *
      * @param asked the claims that are verified, or none for all
-     * @param isPart whether the protocol is verified for a sequence, which needs no advice on running it
      */
-    ReportAssembler(
-            Protocol<P> protocol,
-            Set<String> asked,
-            VerificationSetup setup,
-            VerificationScheduler scheduler,
-            boolean isPart) {
+    ReportAssembler(Protocol<P> protocol, Set<String> asked, VerificationServices services) {
         this.protocol = protocol;
         this.className = protocol.type().getName();
         this.asked = asked;
-        this.setup = setup;
-        this.scheduler = scheduler;
-        this.isPart = isPart;
+        this.services = services;
+        this.setup = services.setup();
+        this.scheduler = services.scheduler();
     }
 
     /** The report on code that the reader refuses. Nothing is proved of it, but a run may refute a claim. */
@@ -112,34 +111,33 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
      * The report with these verdicts. It also tells what the proved termination claims need of a real network, and
      * whether the lemma file was saved; both wait until the verdicts are final.
      *
-     * @param provisional what came with the verdicts before the gate
+     * @param unexamined the claims that wait until a refuted one is mended
      * @param termination is asked last, so that a user who cancels its searches loses nothing else
      */
     Report of(
             ProofModel<P> model,
             ProofAttempt<P> attempt,
-            ProvisionalVerdicts provisional,
-            CheckResults checks,
             FinalVerdicts verdicts,
+            Set<String> unexamined,
+            ReportNotes remarks,
             Supplier<TerminationAnswers> termination) {
         RoundSystem system = model.system();
         SystemProofs<P> proofs = attempt.proofs();
-        ReportNotes remarks = provisional.remarks().notes(setup.reader());
+        CheckResults checks = verdicts.checks();
         int stopped = scheduler.stoppedByClock();
-        boolean isFinal = asked.isEmpty() && !setup.options().quick() && !verdicts.areProofsWithheld();
+        boolean isFinal = asked.isEmpty() && setup.runs(OptionalStep.SAVING_LEMMAS) && !verdicts.areProofsWithheld();
         ReportNotes notes = ReportNotes.of(model.composition().notes())
                 .and(model.subject().reading().notes())
                 .and(AuxiliaryInvariants.notes(system))
                 .and(checks.notes(RequiredCheck.Target.READING))
                 .and(remarks)
-                .and(provisional.notes())
                 .and(checks.notes(RequiredCheck.Target.PROOFS))
                 .and(closingNotes(model, verdicts.claims(), stopped))
                 .and(attempt.lemmaFile().close(proofs, isFinal, !model.leftOut().isEmpty()));
-        List<LivenessRequirements> liveness = isPart
-                ? List.of()
-                : new LivenessTasks(proofs.context(), proofs.decisions(), model.closingRules())
-                        .of(verdicts.claims(), className);
+        List<LivenessRequirements> liveness = setup.runs(OptionalStep.LIVENESS_REQUIREMENTS)
+                ? new LivenessTasks(proofs.problem(), services, proofs.decisions(), model.closingRules())
+                        .of(verdicts.claims())
+                : List.of();
         TerminationAnswers terminations = termination.get();
         return new Report(
                 protocol.name(),
@@ -154,13 +152,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 environment(),
                 checks.coverage().secondOpinion(),
                 Duration.ofNanos(System.nanoTime() - start),
-                ReportDetails.of(
-                        protocol,
-                        asked,
-                        notes,
-                        inferred(proofs, system, provisional.unexamined()),
-                        liveness,
-                        terminations));
+                ReportDetails.of(protocol, asked, notes, inferred(proofs, system, unexamined), liveness, terminations));
     }
 
     private List<Report.RoundReport> rounds(RoundSystem system) {
@@ -179,32 +171,35 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
 
     private List<String> closingNotes(ProofModel<P> model, List<ClaimReport> claims, int stopped) {
         List<String> notes = new ArrayList<>();
-        ClaimMessages.leftOut(protocol).filter(any -> !isPart).ifPresent(notes::add);
+        ClaimMessages.leftOut(protocol)
+                .filter(any -> setup.runs(OptionalStep.CLASS_NOTES))
+                .ifPresent(notes::add);
         if (claims.isEmpty() && asked.stream().anyMatch(ClaimAccounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
         notes.addAll(SpecificationNotes.singleGoodRounds(
-                model.selected(), ResultVerdicts.claimsWith(claims, Verdict.Refuted.class::isInstance)));
+                model.selected(), ClaimNames.claimsWith(claims, Verdict.Refuted.class::isInstance)));
         if (claims.stream()
                 .anyMatch(it -> it.kind().equals("property") && !it.verdict().isGood())) {
             DisjointQuorums.in(model.system()).ifPresent(it -> notes.add(disjointNote(it, claims)));
         }
         SpecificationNotes.leftOut(model.subject().simplified(), model.selected())
-                .filter(any -> setup.inference() != InferenceMode.OTHERS_GIVEN)
+                .filter(any -> setup.runs(OptionalStep.OTHER_CLAIMS))
                 .ifPresent(notes::add);
         if (stopped > 0) {
             notes.add(stopped + (stopped == 1 ? " solver call" : " solver calls")
                     + " timed out on this machine before using the whole budget; a faster machine may decide what is"
                     + " unknown here");
         }
-        if (!isPart && ProcessConstants.of(protocol).isStandard()) {
+        if (setup.runs(OptionalStep.CLASS_NOTES)
+                && ProcessConstants.of(protocol).isStandard()) {
             notes.addAll(UnprovedConstructors.of(protocol.type()));
         }
         return notes;
     }
 
     private Optional<InferenceSummary> inferred(SystemProofs<P> proofs, RoundSystem stated, Set<String> unexamined) {
-        InferredLemmas lemmas = proofs.context().lemmas;
+        InferredLemmas lemmas = proofs.problem().lemmas();
         Optional<String> open = proofs.openGoal().map(goal -> goal.claim());
         return lemmas.isEmpty() && open.isEmpty() && unexamined.isEmpty()
                 ? Optional.empty()
@@ -214,26 +209,7 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                         lemmas::addedTo,
                         open,
                         unexamined,
-                        withoutInference(protocol, asked, setup)));
-    }
-
-    /** Static, so that a report holds on to no solver. */
-    private static Supplier<Report> withoutInference(
-            Protocol<?> protocol, Set<String> claims, VerificationSetup setup) {
-        VerificationSetup stated = new VerificationSetup(
-                setup.options(),
-                Progress.none(),
-                setup.reader(),
-                setup.store(),
-                Optional.empty(),
-                InferenceMode.OFF,
-                Optional.empty());
-        Memo<Set<String>, Report> once = new Memo<>(asked -> {
-            try (VerificationScheduler scheduler = stated.scheduler()) {
-                return Verifications.verify(protocol, asked, stated, scheduler);
-            }
-        });
-        return () -> once.of(claims);
+                        new InferenceSummary.Inputs(protocol, setup.options(), setup.reader(), setup.store())));
     }
 
     private Map<String, String> environment() {

@@ -6,18 +6,20 @@ import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.explore.independence.TranslationCache;
+import dev.earshot.verifier.pipeline.advice.TerminationDiagnoses;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ProofsToCheck;
 import dev.earshot.verifier.pipeline.crosscheck.ProvedClaims;
 import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
 import dev.earshot.verifier.pipeline.crosscheck.ReadingValidation;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.runs.RunSearches;
 import dev.earshot.verifier.pipeline.setup.TerminationHelp;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
-import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.pipeline.verdicts.ProofGate;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.attempts.Attempt;
@@ -68,8 +70,8 @@ public final class Verifications {
     /** Compares a reading with the running code, and returns what that left open. */
     public static List<String> validate(
             Protocol<?> protocol, Reading reading, VerificationSetup setup, VerificationScheduler scheduler) {
-        TaskResultCache results = VerificationPipeline.results(setup, scheduler);
-        return ReadingValidation.gaps(new ReadProtocol<>(protocol, reading, setup, results, scheduler));
+        return ReadingValidation.gaps(
+                new ReadProtocol<>(protocol, reading, new VerificationServices(setup, scheduler)));
     }
 
     /** Runs the cross-checks for a proof of all claims that was made elsewhere, and tells whether it may be reported. */
@@ -79,9 +81,9 @@ public final class Verifications {
         if (reading.system().isEmpty()) {
             return false;
         }
-        TaskResultCache results = VerificationPipeline.results(setup, scheduler);
         try {
-            CheckResults checked = checkedAsProved(new ReadProtocol<>(protocol, reading, setup, results, scheduler));
+            CheckResults checked =
+                    checkedAsProved(new ReadProtocol<>(protocol, reading, new VerificationServices(setup, scheduler)));
             return !ProofGate.admit(List.of(), checked).areProofsWithheld();
         } finally {
             TranslationCache.withdraw(protocol);
@@ -90,23 +92,16 @@ public final class Verifications {
 
     /** Every row, as if all claims were proved. The bounded check of the other proof's obligations is its maker's duty. */
     private static <P extends RoundProcess<?, ?>> CheckResults checkedAsProved(ReadProtocol<P> subject) {
-        ObligationContext<P> context = new ObligationContext<>(
-                subject.protocol(),
-                subject.asRead(),
-                subject.simplified(),
-                subject.code(),
-                subject.results(),
-                subject.scheduler(),
-                subject.setup());
-        ProvedClaims claims = ProvedClaims.all(context.system);
+        ProofProblem<P> problem = subject.problemOf(subject.simplified());
+        ProvedClaims claims = ProvedClaims.all(problem.system());
         CrossCheckRunner checks = new CrossCheckRunner(subject);
-        checks.startOnObligations(context);
-        checks.startOnProofs(context, claims);
-        RunSearches<?> runs = context.searches(context.system, (claim, run) -> {});
+        checks.startOnObligations(problem);
+        checks.startOnProofs(problem, claims);
+        RunSearches<?> runs = problem.searches(problem.system(), subject.services(), (claim, run) -> {});
         runs.exploreUpTo(runs.open(), Integer.MAX_VALUE);
         return checks.await(new ProofsToCheck(
-                context,
-                new ObligationDecisions(Map.of()),
+                problem,
+                new ObligationDecisions(Map.of(), true),
                 claims,
                 List.of(),
                 runs.broken(),

@@ -1,6 +1,6 @@
 /**
  * Runs the stages of a verification, from the class files to the report. Begin with {@link
- * dev.earshot.verifier.pipeline.VerificationPipeline}; {@link dev.earshot.verifier.pipeline.ProofGate} says what {@code PROVED}
+ * dev.earshot.verifier.pipeline.VerificationPipeline}; {@link dev.earshot.verifier.pipeline.verdicts.ProofGate} says what {@code PROVED}
  * requires.
  */
 @NullMarked

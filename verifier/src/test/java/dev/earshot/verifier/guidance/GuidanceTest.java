@@ -26,7 +26,7 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.WitnessInstantiation;
-import dev.earshot.verifier.pipeline.advice.NextStatement;
+import dev.earshot.verifier.pipeline.search.NextStatement;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.reduction.Tier;

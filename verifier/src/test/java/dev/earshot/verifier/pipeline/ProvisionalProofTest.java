@@ -21,6 +21,10 @@ import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
+import dev.earshot.verifier.pipeline.proof.PlantedProofs;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.OperationOrigin;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -29,13 +33,9 @@ import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.ProofSearch;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Prover.Patience;
-import dev.earshot.verifier.refute.Counterexamples;
-import dev.earshot.verifier.refute.Culprits;
-import dev.earshot.verifier.refute.Instances;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -132,20 +132,11 @@ class ProvisionalProofTest {
                 List.of());
         AtomicBoolean wasProved = new AtomicBoolean();
         try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
-            Prover prover = scheduler.prover(options.proving());
-            ObligationProver proofs = new ObligationProver(
-                    new Session(system, prover),
-                    prover,
-                    List.of(planted),
-                    options,
-                    false,
-                    new TaskResultCache(store, () -> false),
-                    scheduler,
-                    any -> Optional.of(
-                            new Counterexamples<>(Instances.of(protocol).loader(), system)),
-                    new Culprits(system),
-                    "Planted",
-                    (obligation, report) -> {});
+            VerificationServices services = PlantedProofs.services(options, store, scheduler);
+            ProofProblem<?> problem =
+                    ProofProblem.of(protocol, system, system, new ProtocolCodeDigests(protocol), services);
+            ObligationProver proofs =
+                    new ObligationProver(problem, services, List.of(planted), (obligation, report) -> {});
 
             assertThat(proofs.attempt(() -> {}, all -> wasProved.set(true))).isEmpty();
         }

@@ -17,6 +17,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.pipeline.verdicts.ProofGate;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.report.diagram.RunTable;
 import dev.earshot.verifier.store.ProofStore;

@@ -16,6 +16,7 @@ import dev.earshot.verifier.logic.transition.GoodRoundChain;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.advice.ClaimAdvice.SuggestedStep;
+import dev.earshot.verifier.pipeline.search.NextStatement;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import dev.earshot.verifier.prove.obligation.Premises;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -213,7 +214,7 @@ final class FalseObligationAdviser {
     }
 
     private static String after(OpenObligation open) {
-        return AdviceFormatting.before(open.system(), open.round(0).index());
+        return NextStatement.before(open.system(), open.round(0).index());
     }
 
     /** Says what has to be stated, and of which fields. */

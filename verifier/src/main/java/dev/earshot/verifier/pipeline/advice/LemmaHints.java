@@ -12,6 +12,7 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.logic.transition.Tense;
+import dev.earshot.verifier.pipeline.search.NextStatement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import dev.earshot.verifier.logic.transition.GoodRoundChain;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.pipeline.search.NextStatement;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import dev.earshot.verifier.prove.obligation.ComposedObligations;
 import dev.earshot.verifier.prove.obligation.OperationOrigin;
@@ -95,11 +96,11 @@ record OpenObligation(RoundSystem system, ProofObligation obligation, Optional<C
 
     /** The round at whose end the first state of the sequent is, as in {@code Vote.class}. */
     String previous() {
-        return AdviceFormatting.previous(system, round(0).index());
+        return NextStatement.previous(system, round(0).index());
     }
 
     String literal(RoundRelation round) {
-        return AdviceFormatting.literal(system, round);
+        return NextStatement.literal(system, round);
     }
 
     /** Whether it is about what a round does. */

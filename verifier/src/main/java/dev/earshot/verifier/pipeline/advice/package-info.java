@@ -1,4 +1,4 @@
-/** Finds out why a claim is open, and what its author should do next. */
+/** Tells an author why a claim is open, and what to do next. It reads verdicts, and decides none. */
 @NullMarked
 package dev.earshot.verifier.pipeline.advice;
 

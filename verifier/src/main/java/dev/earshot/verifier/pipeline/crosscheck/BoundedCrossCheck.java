@@ -1,8 +1,9 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.verifier.logic.formula.Sort;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,15 @@ import java.util.Set;
  * counterexample, the prover is at fault, and so none of its proofs stands.
  */
 final class BoundedCrossCheck implements CrossCheck {
+    private final VerificationServices services;
+
+    BoundedCrossCheck(ReadProtocol<?> subject) {
+        this.services = subject.services();
+    }
+
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
-        List<String> overruled = proofs.context().scheduler.overruled().byExecution();
+        List<String> overruled = services.scheduler().overruled().byExecution();
         if (!overruled.isEmpty()) {
             return new CheckResult.Contradicted(new AssertionError("a proof of \"" + overruled.get(0)
                     + "\" was found, but the running code contradicts it, so no proof is relied on;"
@@ -36,7 +43,7 @@ final class BoundedCrossCheck implements CrossCheck {
             }
         }
         List<String> gaps = new ArrayList<>();
-        long narrowed = narrowed(proofs.context(), decided.keySet());
+        long narrowed = narrowed(proofs.problem(), decided.keySet());
         if (narrowed > 0) {
             gaps.add("the bounded check tried at most four integers for " + narrowed + " of " + decided.size()
                     + " obligations, which have too many combinations of keys");
@@ -49,11 +56,11 @@ final class BoundedCrossCheck implements CrossCheck {
     }
 
     /** How many obligations would have cost too much with the usual range of integers. */
-    private static long narrowed(ObligationContext<?> context, Set<ProofObligation> obligations) {
-        boolean hasKeys = context.system.functions().stream()
+    private static long narrowed(ProofProblem<?> problem, Set<ProofObligation> obligations) {
+        boolean hasKeys = problem.system().functions().stream()
                 .anyMatch(it -> it.parameters().size() > 1 && it.parameters().contains(Sort.INT));
         return obligations.stream()
-                .filter(it -> hasKeys && it.alternatives().stream().limit(1).anyMatch(context.prover::narrows))
+                .filter(it -> hasKeys && it.alternatives().stream().limit(1).anyMatch(problem.prover()::narrows))
                 .count();
     }
 

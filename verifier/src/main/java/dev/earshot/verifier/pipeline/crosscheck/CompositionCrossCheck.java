@@ -2,8 +2,9 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.verifier.logic.transition.DeepStack;
 import dev.earshot.verifier.pipeline.crosscheck.phases.CompositionCheck;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import java.util.List;
 
@@ -14,6 +15,12 @@ final class CompositionCrossCheck implements CrossCheck {
     /** How many of the obligations were compared. */
     private record Compared(int count) {}
 
+    private final VerificationServices services;
+
+    CompositionCrossCheck(ReadProtocol<?> subject) {
+        this.services = subject.services();
+    }
+
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
         List<ComposedObligation> proved = proofs.decisions().byObligation().values().stream()
@@ -23,14 +30,14 @@ final class CompositionCrossCheck implements CrossCheck {
         if (proved.isEmpty()) {
             return CheckResult.skipped("no proof uses an earlier round");
         }
-        ObligationContext<?> context = proofs.context();
-        long seed = context.options.validationSeed();
-        CompositionCheck check = new CompositionCheck(context.system, seed, SAMPLES);
-        Compared compared = context.results
+        ProofProblem<?> problem = proofs.problem();
+        long seed = services.options().validationSeed();
+        CompositionCheck check = new CompositionCheck(problem.system(), seed, SAMPLES);
+        Compared compared = services.results()
                 .of(
                         Compared.class,
                         () -> List.of(
-                                context.system,
+                                problem.system(),
                                 proved.stream().map(ComposedObligation::sequent).toList(),
                                 seed))
                 .orElse(() -> new Compared(DeepStack.call(() -> check.run(proved))));

@@ -10,6 +10,7 @@ import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.guards.BranchProbes;
 import dev.earshot.verifier.bytecode.guards.MiniatureProtocol;
 import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.store.ProofStore;
@@ -47,10 +48,8 @@ final class CopyValidation<P extends RoundProcess<?, ?>> {
                 protocol,
                 reading,
                 new ProtocolCodeDigests(protocol),
-                like.setup(),
-                like.options(),
-                none,
-                like.scheduler());
+                new VerificationServices(like.services().setup(), none, like.scheduler()),
+                like.options());
         this.probes = probes;
     }
 
@@ -70,7 +69,7 @@ final class CopyValidation<P extends RoundProcess<?, ?>> {
         return miniature.load().flatMap(loaded -> {
             try {
                 Protocol<?> protocol = hasClaims ? loaded.protocol() : withoutClaims(loaded.protocol());
-                Reading reading = like.setup().reader().read(protocol);
+                Reading reading = like.services().setup().reader().read(protocol);
                 return reading.read()
                         .map(any -> comparisons.apply(new CopyValidation<>(protocol, reading, loaded.probes(), like)))
                         .filter(any -> !loaded.probes().isOutOfFuel());

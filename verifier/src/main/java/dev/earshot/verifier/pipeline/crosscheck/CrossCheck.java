@@ -1,6 +1,6 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 
 /**
  * One row of {@link RequiredCheck} at work in one verification. For one thread.
@@ -16,10 +16,10 @@ interface CrossCheck {
     default void startOnReading() {}
 
     /** Queues the tasks that need the obligations of a system. Inference adds a second system. */
-    default void startOnObligations(ObligationContext<?> context) {}
+    default void startOnObligations(ProofProblem<?> problem) {}
 
     /** Queues the tasks that need to know which claims are proved. */
-    default void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {}
+    default void startOnProofs(ProofProblem<?> problem, ProvedClaims claims) {}
 
     /**
      * Completes the check.

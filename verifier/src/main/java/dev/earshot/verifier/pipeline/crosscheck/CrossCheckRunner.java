@@ -1,6 +1,6 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import java.util.EnumMap;
 import java.util.Map;
@@ -27,14 +27,14 @@ public final class CrossCheckRunner {
     }
 
     /** Queues the checks of the reading, with those of this system's obligations. */
-    public void startOnObligations(ObligationContext<?> context) {
+    public void startOnObligations(ProofProblem<?> problem) {
         startOnReading();
-        checks.values().forEach(check -> check.startOnObligations(context));
+        checks.values().forEach(check -> check.startOnObligations(problem));
     }
 
     /** Queues the checks that try these claims on the real code. */
-    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
-        checks.values().forEach(check -> check.startOnProofs(context, claims));
+    public void startOnProofs(ProofProblem<?> problem, ProvedClaims claims) {
+        checks.values().forEach(check -> check.startOnProofs(problem, claims));
     }
 
     /**

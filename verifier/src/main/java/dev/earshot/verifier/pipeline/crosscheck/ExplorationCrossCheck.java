@@ -2,7 +2,8 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.verifier.Report.Explored;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,33 +13,39 @@ import java.util.Optional;
 final class ExplorationCrossCheck implements CrossCheck {
     private final Map<ProvedClaims, SmallGroupExplorations<?>> started = new HashMap<>();
 
+    private final VerificationServices services;
+
+    ExplorationCrossCheck(ReadProtocol<?> subject) {
+        this.services = subject.services();
+    }
+
     @Override
-    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
-        if (claims.obstacleToRuns(context.scheduler).isEmpty()) {
-            explorations(context, claims);
+    public void startOnProofs(ProofProblem<?> problem, ProvedClaims claims) {
+        if (claims.obstacleToRuns(services.scheduler()).isEmpty()) {
+            explorations(problem, claims);
         }
     }
 
-    private SmallGroupExplorations<?> explorations(ObligationContext<?> context, ProvedClaims claims) {
+    private SmallGroupExplorations<?> explorations(ProofProblem<?> problem, ProvedClaims claims) {
         return started.computeIfAbsent(
                 claims,
                 any -> new SmallGroupExplorations<>(
-                        AllowedGroups.of(context),
+                        AllowedGroups.of(problem, services),
                         claims,
-                        context.options.states(),
-                        context.results,
-                        () -> List.of(context.code.ofAll(), context.read),
-                        context.scheduler));
+                        services.options().states(),
+                        services.results(),
+                        () -> List.of(problem.code().ofAll(), problem.read()),
+                        services.scheduler()));
     }
 
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
-        Optional<String> obstacle = proofs.claims().obstacleToRuns(proofs.context().scheduler);
+        Optional<String> obstacle = proofs.claims().obstacleToRuns(services.scheduler());
         if (obstacle.isPresent()) {
             return CheckResult.skipped(obstacle.get());
         }
         List<Explored> explored =
-                explorations(proofs.context(), proofs.claims()).await();
+                explorations(proofs.problem(), proofs.claims()).await();
         coverage.setExplored(explored);
         List<String> gaps = explored.stream()
                 .filter(group -> !group.whole())

@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.classes.ReadingTrace.LargeNumber;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace.Outcome;
 import dev.earshot.verifier.logic.transition.CodePlace;
 import dev.earshot.verifier.pipeline.crosscheck.BranchSurvey.Findings;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.prove.session.BranchReachabilityNotes;
 import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.Collections;
@@ -76,11 +76,14 @@ final class MiniatureCrossCheck implements CrossCheck {
     }
 
     /** A branch is shown to be dead from the invariants, so they must be proved. */
-    private static List<CodePlace> deadBranches(ProofsToCheck proofs) {
-        ObligationContext<?> context = proofs.context();
+    private List<CodePlace> deadBranches(ProofsToCheck proofs) {
+        ProofProblem<?> problem = proofs.problem();
         return proofs.decisions().areProved()
                 ? new BranchReachabilityNotes(
-                                context.session, context.options.proving(), context.results, context.scheduler)
+                                problem.session(),
+                                original.options().proving(),
+                                original.results(),
+                                original.scheduler())
                         .awaitDead()
                 : List.of();
     }

@@ -2,7 +2,7 @@ package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.logic.transition.RoundSystem;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -32,17 +32,17 @@ final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossChec
     }
 
     @Override
-    public void startOnObligations(ObligationContext<?> context) {
+    public void startOnObligations(ProofProblem<?> problem) {
         tasks.computeIfAbsent(
-                context.system, any -> subject.scheduler().later("validation of the premises", () -> steps(context)));
+                problem.system(), any -> subject.scheduler().later("validation of the premises", () -> steps(problem)));
     }
 
-    private Steps steps(ObligationContext<?> context) {
+    private Steps steps(ProofProblem<?> problem) {
         List<ProofObligation> obligations = Stream.concat(
-                        context.obligations.stream(), Obligations.settled(context.system).keySet().stream())
+                        problem.obligations().stream(), Obligations.settled(problem.system()).keySet().stream())
                 .toList();
         PremiseCheck<P> check = new PremiseCheck<>(
-                subject.protocol(), subject.asRead(), subject.simplified(), context.system, obligations);
+                subject.protocol(), subject.asRead(), subject.simplified(), problem.system(), obligations);
         ProtocolCodeDigests code = subject.code();
         int cases = subject.options().validationCases();
         long seed = subject.options().validationSeed();
@@ -54,7 +54,7 @@ final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossChec
 
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
-        startOnObligations(proofs.context());
+        startOnObligations(proofs.problem());
         awaitStarted();
         boolean isTried =
                 tasks.values().stream().allMatch(task -> Workers.result(task).count() > 0);

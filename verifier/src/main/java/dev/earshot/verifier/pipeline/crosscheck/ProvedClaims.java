@@ -14,8 +14,9 @@ import dev.earshot.verifier.logic.transition.GoodRoundChain;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.obligation.results.ToldRunSearch;
@@ -119,12 +120,13 @@ public record ProvedClaims(List<String> names, Extent extent) {
     }
 
     /** A search for told results that break claims, on runs that watch only these. */
-    public <P extends RoundProcess<?, ?>> ToldRunSearch<P> toldRuns(ObligationContext<P> context) {
-        AllowedGroups<P> groups = AllowedGroups.of(context);
+    public <P extends RoundProcess<?, ?>> ToldRunSearch<P> toldRuns(
+            ProofProblem<P> problem, VerificationServices services) {
+        AllowedGroups<P> groups = AllowedGroups.of(problem, services);
         return new ToldRunSearch<>(
                 n -> groups.varied(n).stream().findFirst().map(this::alone),
-                context.options.validationSeed(),
-                context.scheduler::isCancelled);
+                services.options().validationSeed(),
+                services.scheduler()::isCancelled);
     }
 
     /** Throws the disagreement between a proof and this run, which breaks one of the claims or a step of one. */

@@ -6,7 +6,8 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.logic.transition.RoundSystem;
-import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
@@ -22,18 +23,24 @@ public record ReadProtocol<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
         Reading reading,
         ProtocolCodeDigests code,
-        VerificationSetup setup,
-        Options options,
-        TaskResultCache results,
-        VerificationScheduler scheduler) {
+        VerificationServices services,
+        Options options) {
     /** The subject of a validation with all the cases that the user has asked for. */
-    public ReadProtocol(
-            Protocol<P> protocol,
-            Reading reading,
-            VerificationSetup setup,
-            TaskResultCache results,
-            VerificationScheduler scheduler) {
-        this(protocol, reading, new ProtocolCodeDigests(protocol), setup, setup.options(), results, scheduler);
+    public ReadProtocol(Protocol<P> protocol, Reading reading, VerificationServices services) {
+        this(protocol, reading, new ProtocolCodeDigests(protocol), services, services.options());
+    }
+
+    public TaskResultCache results() {
+        return services.results();
+    }
+
+    public VerificationScheduler scheduler() {
+        return services.scheduler();
+    }
+
+    /** Generates the obligations of a system that is made from this reading. */
+    public ProofProblem<P> problemOf(RoundSystem system) {
+        return ProofProblem.of(protocol, asRead(), system, code, services);
     }
 
     /** The system as the code says it. */
@@ -53,8 +60,8 @@ public record ReadProtocol<P extends RoundProcess<?, ?>>(
 
     /** A copy with a quarter of the user's cases, for code that is mostly validated elsewhere. */
     public ReadProtocol<P> withFewerCases() {
-        Options all = setup.options();
+        Options all = services.options();
         Options fewer = all.validating((int) ((all.validationCases() + 3L) / 4));
-        return new ReadProtocol<>(protocol, reading, code, setup, fewer, results, scheduler);
+        return new ReadProtocol<>(protocol, reading, code, services, fewer);
     }
 }

@@ -19,19 +19,19 @@ public enum RequiredCheck {
      * No proved obligation has a counterexample in a small group, in an encoding without quantifiers. Obligations with
      * several alternatives are not searched.
      */
-    BOUNDED_CHECK(Target.PROOFS, subject -> new BoundedCrossCheck()),
+    BOUNDED_CHECK(Target.PROOFS, BoundedCrossCheck::new),
 
     /** Each obligation that was proved with earlier rounds says no more than its single rounds do, on random rounds. */
-    COMPOSITION(Target.PROOFS, subject -> new CompositionCrossCheck()),
+    COMPOSITION(Target.PROOFS, CompositionCrossCheck::new),
 
     /** The proved claims hold when the real code is model checked in the smallest groups. */
-    EXPLORATION(Target.PROOFS, subject -> new ExplorationCrossCheck()),
+    EXPLORATION(Target.PROOFS, ExplorationCrossCheck::new),
 
     /** The proved claims hold on random runs of up to about 13 processes, and each step agrees with the relation. */
-    WHOLE_RUNS(Target.PROOFS, subject -> new WholeRunCrossCheck()),
+    WHOLE_RUNS(Target.PROOFS, WholeRunCrossCheck::new),
 
     /** What is proved of told results holds on random runs of small groups, whoever is told and whenever. */
-    TOLD_RESULTS(Target.PROOFS, subject -> new ToldResultCrossCheck()),
+    TOLD_RESULTS(Target.PROOFS, ToldResultCrossCheck::new),
 
     /** The relation as it was read and its simplified form are equivalent in small groups. */
     SIMPLIFICATION(Target.READING, SimplificationCrossCheck::new),

@@ -16,8 +16,10 @@ final class SearchedRunCrossCheck implements CrossCheck {
         for (Map.Entry<String, Trace> broken : proofs.brokenByRun().entrySet()) {
             if (proofs.excludesRuns().test(broken.getKey())) {
                 Trace run = broken.getValue();
-                Protocol<?> instance =
-                        proofs.context().instances.loader().load(run.schedule().parameters());
+                Protocol<?> instance = proofs.problem()
+                        .instances()
+                        .loader()
+                        .load(run.schedule().parameters());
                 return new CheckResult.Contradicted(new Disagreement(instance, broken.getKey(), run));
             }
         }

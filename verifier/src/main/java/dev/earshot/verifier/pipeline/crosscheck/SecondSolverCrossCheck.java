@@ -22,7 +22,7 @@ final class SecondSolverCrossCheck implements CrossCheck {
 
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
-        if (subject.setup().second().isEmpty()) {
+        if (subject.services().setup().second().isEmpty()) {
             return CheckResult.skipped("no second solver was named");
         }
         if (proofs.certificates().isEmpty()) {
@@ -30,8 +30,8 @@ final class SecondSolverCrossCheck implements CrossCheck {
         }
         SecondOpinion opinion = opinion(
                 subject.scheduler().workers(),
-                subject.setup().second().get(),
-                proofs.context().prover,
+                subject.services().setup().second().get(),
+                proofs.problem().prover(),
                 proofs.certificates().get());
         coverage.setSecondOpinion(opinion);
         if (opinion.count(SecondOpinion.Outcome.CONTRADICTED) > 0) {

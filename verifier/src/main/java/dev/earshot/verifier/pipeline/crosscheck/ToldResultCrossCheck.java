@@ -1,7 +1,8 @@
 package dev.earshot.verifier.pipeline.crosscheck;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.results.ToldRunSearch;
 import java.util.List;
 import java.util.Optional;
@@ -12,21 +13,27 @@ final class ToldResultCrossCheck implements CrossCheck {
     /** What the runs have left out, as the store keeps it. */
     private record Tried(List<String> gaps) {}
 
+    private final VerificationServices services;
+
+    ToldResultCrossCheck(ReadProtocol<?> subject) {
+        this.services = subject.services();
+    }
+
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
         Optional<String> obstacle = proofs.provedIfTold().isEmpty()
                 ? Optional.of("no claim is proved of told results")
-                : proofs.claims().obstacleToRuns(proofs.context().scheduler);
+                : proofs.claims().obstacleToRuns(services.scheduler());
         return obstacle.map(CheckResult::skipped)
-                .orElseGet(() -> CheckResult.of(stored(proofs.context(), proofs).gaps()));
+                .orElseGet(() -> CheckResult.of(stored(proofs.problem(), proofs).gaps()));
     }
 
-    private static <P extends RoundProcess<?, ?>> Tried stored(ObligationContext<P> context, ProofsToCheck proofs) {
-        long seed = context.options.validationSeed();
-        return context.results
-                .of(Tried.class, () -> List.of(context.code.ofAll(), proofs.claims(), proofs.provedIfTold(), seed))
+    private <P extends RoundProcess<?, ?>> Tried stored(ProofProblem<P> problem, ProofsToCheck proofs) {
+        long seed = services.options().validationSeed();
+        return services.results()
+                .of(Tried.class, () -> List.of(problem.code().ofAll(), proofs.claims(), proofs.provedIfTold(), seed))
                 .orElse(() -> {
-                    ToldRunSearch<P> search = proofs.claims().toldRuns(context);
+                    ToldRunSearch<P> search = proofs.claims().toldRuns(problem, services);
                     search.against(Set.copyOf(proofs.provedIfTold()))
                             .ifPresent(run ->
                                     proofs.claims().contradict(run.protocol().orElseThrow(), run));

@@ -3,7 +3,8 @@ package dev.earshot.verifier.pipeline.crosscheck;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.pipeline.crosscheck.WholeRunSampler.Tried;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.session.Workers;
 import dev.earshot.verifier.verdict.ReportNotes;
 import java.util.ArrayList;
@@ -18,49 +19,57 @@ import java.util.stream.Collectors;
 final class WholeRunCrossCheck implements CrossCheck {
     private final Map<ProvedClaims, List<Future<Tried>>> started = new HashMap<>();
 
+    private final VerificationServices services;
+
+    WholeRunCrossCheck(ReadProtocol<?> subject) {
+        this.services = subject.services();
+    }
+
     @Override
-    public void startOnProofs(ObligationContext<?> context, ProvedClaims claims) {
-        if (claims.obstacleToRuns(context.scheduler).isEmpty()) {
-            tasks(context, claims);
+    public void startOnProofs(ProofProblem<?> problem, ProvedClaims claims) {
+        if (claims.obstacleToRuns(services.scheduler()).isEmpty()) {
+            tasks(problem, claims);
         }
     }
 
-    private <P extends RoundProcess<?, ?>> List<Future<Tried>> tasks(
-            ObligationContext<P> context, ProvedClaims claims) {
+    private <P extends RoundProcess<?, ?>> List<Future<Tried>> tasks(ProofProblem<P> problem, ProvedClaims claims) {
         return started.computeIfAbsent(claims, any -> {
-            AllowedGroups<P> groups = AllowedGroups.of(context);
-            List<Integer> sizes = WholeRunSampler.sizes(groups, context.options.validationCases());
+            AllowedGroups<P> groups = AllowedGroups.of(problem, services);
+            List<Integer> sizes =
+                    WholeRunSampler.sizes(groups, services.options().validationCases());
             List<Future<Tried>> tasks = new ArrayList<>();
             for (int size : sizes) {
                 boolean isLong = size == WholeRunSampler.ofLongRun(sizes);
-                tasks.add(context.scheduler.later(
-                        "whole runs beside the proofs", () -> tried(context, claims, groups, size, isLong)));
+                tasks.add(services.scheduler()
+                        .later("whole runs beside the proofs", () -> tried(problem, claims, groups, size, isLong)));
             }
             return tasks;
         });
     }
 
-    private static <P extends RoundProcess<?, ?>> Tried tried(
-            ObligationContext<P> context, ProvedClaims claims, AllowedGroups<P> groups, int size, boolean isLong) {
-        long seed = context.options.validationSeed();
-        int cases = context.options.validationCases();
-        return context.results
-                .of(Tried.class, () -> List.of(context.code.ofAll(), context.read, claims, size, isLong, seed, cases))
+    private <P extends RoundProcess<?, ?>> Tried tried(
+            ProofProblem<P> problem, ProvedClaims claims, AllowedGroups<P> groups, int size, boolean isLong) {
+        long seed = services.options().validationSeed();
+        int cases = services.options().validationCases();
+        return services.results()
+                .of(
+                        Tried.class,
+                        () -> List.of(problem.code().ofAll(), problem.read(), claims, size, isLong, seed, cases))
                 .orElse(() -> new WholeRunSampler<P>(
                                 claims,
-                                context.read,
-                                context.code.ofRuns().constants(),
-                                context.options,
-                                context.scheduler::isCancelled)
+                                problem.read(),
+                                problem.code().ofRuns().constants(),
+                                services.options(),
+                                services.scheduler()::isCancelled)
                         .of(groups, size, isLong));
     }
 
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
         return proofs.claims()
-                .obstacleToRuns(proofs.context().scheduler)
+                .obstacleToRuns(services.scheduler())
                 .map(CheckResult::skipped)
-                .orElseGet(() -> result(tasks(proofs.context(), proofs.claims()).stream()
+                .orElseGet(() -> result(tasks(proofs.problem(), proofs.claims()).stream()
                         .map(Workers::result)
                         .toList()));
     }

@@ -16,7 +16,8 @@ import dev.earshot.verifier.explore.termination.TerminationWording;
 import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
 import dev.earshot.verifier.pipeline.derivation.search.GoodRoundDerivation;
 import dev.earshot.verifier.pipeline.derivation.search.RoundCondition;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.refute.Instances;
 import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationAnswers;
@@ -50,15 +51,21 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
      */
     private static final int DEPTH = 3;
 
-    private final ObligationContext<P> context;
+    private final ProofProblem<P> problem;
+    private final VerificationServices services;
     private final BareTermination<P> termination;
     private final String claim;
     private final ClaimProver prover;
     private final TerminationWording wording;
 
     private DerivedTermination(
-            ObligationContext<P> context, BareTermination<P> termination, String claim, ClaimProver prover) {
-        this.context = context;
+            ProofProblem<P> problem,
+            VerificationServices services,
+            BareTermination<P> termination,
+            String claim,
+            ClaimProver prover) {
+        this.problem = problem;
+        this.services = services;
         this.termination = termination;
         this.claim = claim;
         this.prover = prover;
@@ -67,35 +74,41 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
 
     /** When all decide, for an algorithm that claims no termination. Its invariants must be proved. */
     public static <P extends RoundProcess<?, ?>> TerminationAnswers ofDeciding(
-            ObligationContext<P> context, ClaimProver prover) {
+            ProofProblem<P> problem, VerificationServices services, ClaimProver prover) {
         return new DerivedTermination<>(
-                        context, BareTermination.ofDeciding(context.protocol), TerminationDiagnosis.UNCLAIMED, prover)
+                        problem,
+                        services,
+                        BareTermination.ofDeciding(problem.protocol()),
+                        TerminationDiagnosis.UNCLAIMED,
+                        prover)
                 .stored();
     }
 
     /** When the goal of a stated termination is reached, whatever its conditions are. */
     public static <P extends RoundProcess<?, ?>> TerminationAnswers of(
-            ObligationContext<P> context, GoodPhases<P> stated, ClaimProver prover) {
-        return new DerivedTermination<>(context, BareTermination.of(context.protocol, stated), stated.name(), prover)
+            ProofProblem<P> problem, VerificationServices services, GoodPhases<P> stated, ClaimProver prover) {
+        return new DerivedTermination<>(
+                        problem, services, BareTermination.of(problem.protocol(), stated), stated.name(), prover)
                 .stored();
     }
 
     private TerminationAnswers stored() {
         return StoredAnswers.of(
-                context.results.of(
-                        StoredAnswers.class,
-                        () -> List.of(
-                                context.code.ofAll(),
-                                context.system,
-                                claim,
-                                context.inference,
-                                context.options.withThreads(1).toString())),
-                context.instances.loader()::load,
+                services.results()
+                        .of(
+                                StoredAnswers.class,
+                                () -> List.of(
+                                        problem.code().ofAll(),
+                                        problem.system(),
+                                        claim,
+                                        services.inference(),
+                                        services.options().withThreads(1).toString())),
+                problem.instances().loader()::load,
                 this::searched);
     }
 
     private TerminationAnswers searched() {
-        if (context.protocol.isAltered()) {
+        if (problem.protocol().isAltered()) {
             return answer(
                     wording.notDerived(List.of("messages may be altered, and no derived condition speaks of that")));
         }
@@ -103,10 +116,13 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
             Instances<P> instances = Instances.of(termination.protocol());
             return searched(new GoodRoundDerivation<>(
                     termination,
-                    context.system,
+                    problem.system(),
                     instances::among,
                     n -> SmallGroups.options(
-                            n, (n <= 3 ? DEPTH : 1) * context.options.states(), 1, context.scheduler::isCancelled)));
+                            n,
+                            (n <= 3 ? DEPTH : 1) * services.options().states(),
+                            1,
+                            services.scheduler()::isCancelled)));
         } catch (ProtocolException | IllegalArgumentException e) {
             return answer(wording.notDerived(List.of(String.valueOf(e.getMessage()))));
         } catch (Disagreement e) {
@@ -122,7 +138,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
     private TerminationAnswers searched(GoodRoundDerivation<P> search) {
         String why = GoodRoundDerivation.MOST_PHASES
                 + " phases in which all hear all do not suffice with every choice of coordinators";
-        for (int proofs = 0; proofs < MOST_PROOFS && !context.scheduler.isCancelled(); proofs++) {
+        for (int proofs = 0; proofs < MOST_PROOFS && !services.scheduler().isCancelled(); proofs++) {
             Optional<List<RoundCondition>> rounds = search.weakest();
             if (rounds.isEmpty()) {
                 break;
@@ -159,8 +175,9 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
 
     /** @param units for the usual options, with whose effort they grow */
     private ClaimProver.Result verified(DerivedClaim candidate, long units) {
-        long allowed = units * context.options.runningInAll() / Options.usual().runningInAll();
-        return candidate.verify(context.lemmas.withoutSteps().statements(), allowed, prover);
+        long allowed =
+                units * services.options().runningInAll() / Options.usual().runningInAll();
+        return candidate.verify(problem.lemmas().withoutSteps().statements(), allowed, prover);
     }
 
     private TerminationAnswers answer(TerminationDiagnosis diagnosis) {
@@ -170,7 +187,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
     /** The same run of the algorithm as it is stated, so that no report shows the search's termination in it. */
     private Trace ofStated(Trace run) {
         Trace stated =
-                Trace.execute(context.instances.loader().load(run.schedule().parameters()), run.schedule(), "");
+                Trace.execute(problem.instances().loader().load(run.schedule().parameters()), run.schedule(), "");
         return run.loop().isPresent() ? stated.withLoop(run.loop().getAsInt()) : stated;
     }
 
@@ -195,14 +212,14 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
             wording.ofSurvivedCrashes(stable).filter(any -> needsAll).ifPresent(remarks::add);
             blocking = stable.blocks() ? answer(wording.blocksUnclaimed(stable)) : blocking;
         }
-        RoundOrder order = context.protocol.roundOrder();
+        RoundOrder order = problem.protocol().roundOrder();
         DerivedRounds derived = new DerivedRounds(
                 claim,
                 headline(search, result.verdict()),
                 isProved,
                 IntStream.range(0, rounds.size())
                         .mapToObj(round -> new DerivedRounds.GoodRound(
-                                context.protocol.roundName(order.inPhases(round)),
+                                problem.protocol().roundName(order.inPhases(round)),
                                 search.text().words(rounds.get(round))))
                         .toList(),
                 result.needs().flatMap(LivenessRequirements::crashes),
@@ -217,7 +234,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
 
     /** The proof has read them regardless, but the compiler may not let the author's claims do so. */
     private List<String> privateFieldsIn(String java) {
-        return Stream.<Class<?>>iterate(context.protocol.type(), it -> it != RoundProcess.class, Class::getSuperclass)
+        return Stream.<Class<?>>iterate(problem.protocol().type(), it -> it != RoundProcess.class, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> Modifier.isPrivate(field.getModifiers()))
                 .filter(field -> Pattern.compile("\\bp\\." + Pattern.quote(field.getName()) + "\\b(?!\\()")

@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.logic.formula.structure.Value;
 import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.Premises;
 import dev.earshot.verifier.prove.smt.SearchResult;
 import dev.earshot.verifier.refute.Instances;
@@ -48,20 +49,22 @@ public final class AllowedGroups<P extends RoundProcess<?, ?>> {
     }
 
     /** The groups that the constraints of this system allow. */
-    public static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(ObligationContext<P> context) {
-        return new AllowedGroups<>(context.instances, context.session.groups().allowed(), n -> solve(context, n));
+    public static <P extends RoundProcess<?, ?>> AllowedGroups<P> of(
+            ProofProblem<P> problem, VerificationServices services) {
+        return new AllowedGroups<>(
+                problem.instances(), problem.session().groups().allowed(), n -> solve(problem, services, n));
     }
 
     /** Parameters that satisfy the constraints in a group of n, however large they must be. */
-    private static Optional<Map<String, Integer>> solve(ObligationContext<?> context, int n) {
-        SearchResult search = context.scheduler
-                .proverForChecks(context.options.proving())
-                .satisfiable("constraints", new Premises(context.system).constraints(), n);
+    private static Optional<Map<String, Integer>> solve(ProofProblem<?> problem, VerificationServices services, int n) {
+        SearchResult search = services.scheduler()
+                .proverForChecks(services.options().proving())
+                .satisfiable("constraints", new Premises(problem.system()).constraints(), n);
         if (!(search instanceof SearchResult.Found found)) {
             return Optional.empty();
         }
         Map<String, Integer> values = new LinkedHashMap<>();
-        context.system
+        problem.system()
                 .parameters()
                 .forEach(it -> values.put(
                         Vocabulary.fieldOf(it),

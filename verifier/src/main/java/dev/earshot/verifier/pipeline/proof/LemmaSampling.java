@@ -16,6 +16,7 @@ import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.Arrays;
@@ -35,11 +36,11 @@ public final class LemmaSampling {
 
     /** The names of the invariants that are false in an executed state. */
     public static <P extends RoundProcess<?, ?>> Set<String> broken(
-            ObligationContext<P> context, List<GuidedClaim> invariants) {
+            ProofProblem<P> problem, VerificationServices services, List<GuidedClaim> invariants) {
         Set<String> broken = new LinkedHashSet<>();
-        for (int n : context.session.groups().allowed().stream().limit(GROUPS).toList()) {
-            List<Protocol<P>> allowed = context.instances.among(n);
-            if (allowed.isEmpty() || !context.protocol.inputs().isKnown()) {
+        for (int n : problem.session().groups().allowed().stream().limit(GROUPS).toList()) {
+            List<Protocol<P>> allowed = problem.instances().among(n);
+            if (allowed.isEmpty() || !problem.protocol().inputs().isKnown()) {
                 continue;
             }
             try {
@@ -47,11 +48,11 @@ public final class LemmaSampling {
                         .withoutTelling()
                         .values(VALUES)
                         .runs(RUNS)
-                        .seed(~context.options.validationSeed())
-                        .sample(done -> !context.scheduler.isCancelled(), run -> {
-                            Structure state = state(context.system, run);
+                        .seed(~services.options().validationSeed())
+                        .sample(done -> !services.scheduler().isCancelled(), run -> {
+                            Structure state = state(problem.system(), run);
                             invariants.forEach(
-                                    each -> each.at(context.system.places().place(run.round()))
+                                    each -> each.at(problem.system().places().place(run.round()))
                                             .filter(at -> !Evaluator.holds(at.formula(), state))
                                             .ifPresent(at -> broken.add(each.name())));
                         });
@@ -59,7 +60,7 @@ public final class LemmaSampling {
                 // no run can be made up, or a term has no value here; the proof does not rest on runs
             }
         }
-        context.scheduler
+        services.scheduler()
                 .attempts()
                 .add(
                         Attempt.Kind.SEARCH,

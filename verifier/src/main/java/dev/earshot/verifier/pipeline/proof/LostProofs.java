@@ -15,18 +15,17 @@ import java.util.stream.Stream;
  * memory of proofs then serves the one with them.
  */
 public final class LostProofs {
-    private final ObligationContext<?> stated;
+    private final ProofProblem<?> stated;
     private final Set<String> open;
 
     /**
      * @param stated has no lemmas
-     * @param withLemmas the decisions in a context that has some
+     * @param withLemmas the decisions in a problem that has some
      */
-    public LostProofs(ObligationContext<?> stated, ObligationDecisions withLemmas) {
+    public LostProofs(ProofProblem<?> stated, ObligationDecisions withLemmas) {
         this.stated = stated;
-        this.open = withLemmas.failed(stated.options).keySet().stream()
-                .map(ProofObligation::name)
-                .collect(Collectors.toSet());
+        this.open =
+                withLemmas.failed().keySet().stream().map(ProofObligation::name).collect(Collectors.toSet());
     }
 
     /**
@@ -57,18 +56,20 @@ public final class LostProofs {
 
     /** The stated obligation of its round alone, and then with the earlier rounds of its phase. */
     private Stream<Sequent> forms(String name) {
-        return stated.obligations.stream()
+        return stated.obligations().stream()
                 .filter(it -> it.name().equals(name) && it.alternatives().size() == 1)
                 .flatMap(it -> Stream.concat(
                         it.alternatives().stream(),
-                        stated.session.composed().of(it).map(ComposedObligation::sequent).stream()));
+                        stated.session().composed().of(it).map(ComposedObligation::sequent).stream()));
     }
 
     private boolean gains(Sequent sequent) {
-        ProofMemory memory = stated.session.memory();
+        ProofMemory memory = stated.session().memory();
         return memory.recalled(sequent).isEmpty()
                 && memory.atLength(
-                                stated.prover, sequent, stated.session.groups().least())
+                                stated.prover(),
+                                sequent,
+                                stated.session().groups().least())
                         instanceof Outcome.Proved;
     }
 }

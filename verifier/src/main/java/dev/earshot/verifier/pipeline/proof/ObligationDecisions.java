@@ -1,6 +1,5 @@
 package dev.earshot.verifier.pipeline.proof;
 
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
@@ -12,8 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** What became of each obligation of a system, in the order in which reports list them. */
-public record ObligationDecisions(Map<ProofObligation, ObligationDecision> byObligation) {
+/**
+ * What became of each obligation of a system, in the order in which reports list them.
+ *
+ * @param areProofsTried false if only counterexamples were searched, so that an unknown obligation has not failed
+ */
+public record ObligationDecisions(Map<ProofObligation, ObligationDecision> byObligation, boolean areProofsTried) {
     /** Copies the map, and keeps its order. */
     public ObligationDecisions {
         byObligation = Collections.unmodifiableMap(new LinkedHashMap<>(byObligation));
@@ -32,12 +35,12 @@ public record ObligationDecisions(Map<ProofObligation, ObligationDecision> byObl
     }
 
     /** The obligations whose proof failed or that have a counterexample; they suggest that a run breaks a claim. */
-    public Map<ProofObligation, ObligationReport> failed(Options options) {
+    public Map<ProofObligation, ObligationReport> failed() {
         Map<ProofObligation, ObligationReport> failed = new LinkedHashMap<>();
         byObligation.forEach((obligation, decision) -> failed.put(obligation, decision.report()));
         failed.values()
                 .removeIf(each ->
-                        each.verdict().isGood() || (options.quick() && each.verdict() instanceof Verdict.Unknown));
+                        each.verdict().isGood() || (!areProofsTried && each.verdict() instanceof Verdict.Unknown));
         return failed;
     }
 

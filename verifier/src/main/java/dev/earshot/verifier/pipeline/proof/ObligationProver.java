@@ -10,6 +10,9 @@ import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.pipeline.proof.CounterexampleVerdicts.Shown;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision.InSmallGroups;
 import dev.earshot.verifier.pipeline.proof.ShortAttempts.ShortProof;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.OptionalStep;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import dev.earshot.verifier.prove.obligation.Obligations;
@@ -21,7 +24,6 @@ import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Prover.Patience;
 import dev.earshot.verifier.prove.smt.SmallGroups;
-import dev.earshot.verifier.refute.Counterexamples;
 import dev.earshot.verifier.refute.Culprits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +39,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -62,8 +63,11 @@ public final class ObligationProver {
 
     private final Session session;
     private final List<ProofObligation> obligations;
-    private final Options options;
+    private final boolean triesProofs;
+
+    /** Whether the verification infers the invariants that open obligations lack. */
     private final boolean infers;
+
     private final VerificationScheduler scheduler;
     private final CounterexampleVerdicts counterexamples;
     private final BiConsumer<ProofObligation, ObligationReport> told;
@@ -77,30 +81,24 @@ public final class ObligationProver {
     private final Map<ProofObligation, Patience> provisional = new ConcurrentHashMap<>();
 
     /**
-     * @param prover that of the session
-     * @param infers whether the verification infers the invariants that open obligations lack
-     * @param executors run the counterexamples; there is none for an obligation whose goal no code can evaluate
-     * @param culprits which tell the part of a claim that is false
+     * @param obligations those of the problem that are to be decided
      * @param told is given each obligation as soon as it is decided
      */
     public ObligationProver(
-            Session session,
-            Prover prover,
+            ProofProblem<?> problem,
+            VerificationServices services,
             List<ProofObligation> obligations,
-            Options options,
-            boolean infers,
-            TaskResultCache results,
-            VerificationScheduler scheduler,
-            Function<ProofObligation, Optional<Counterexamples<?>>> executors,
-            Culprits culprits,
-            String className,
             BiConsumer<ProofObligation, ObligationReport> told) {
-        this.session = session;
+        Prover prover = problem.prover();
+        Options options = services.options();
+        TaskResultCache results = services.results();
+        this.session = problem.session().about(problem.system(), prover);
         this.obligations = obligations;
-        this.options = options;
-        this.infers = infers;
-        this.scheduler = scheduler;
-        this.counterexamples = new CounterexampleVerdicts(prover, executors, culprits, className);
+        this.triesProofs = services.runs(OptionalStep.PROOFS);
+        this.infers = services.inference() == InferenceMode.PROVE;
+        this.scheduler = services.scheduler();
+        this.counterexamples =
+                new CounterexampleVerdicts(prover, problem::executor, problem.culprits(), problem.className());
         this.told = told;
         this.shortAttempts = new ShortAttempts(
                 session,
@@ -108,12 +106,17 @@ public final class ObligationProver {
                 new ProofsByPremises(session, prover, options.proving(), results),
                 obligations,
                 infers,
-                options.quick(),
+                triesProofs,
                 (form, found) -> scheduler.overruled().add(form.single().name(), () -> isExecuted(form, found)));
         this.store = new StoredAttempts(session, options, results, shortAttempts);
-        this.verdicts = new ObligationVerdicts(session, className);
+        this.verdicts = new ObligationVerdicts(session, problem.className());
         this.single =
                 new SingleObligationProver(session, prover, options, shortAttempts, store, verdicts, counterexamples);
+    }
+
+    /** A prover for a problem whose lemmas may be given up, so nobody is told of its decisions. */
+    public static ObligationProver silent(ProofProblem<?> problem, VerificationServices services) {
+        return new ObligationProver(problem, services, problem.obligations(), (obligation, report) -> {});
     }
 
     private boolean isExecuted(ObligationForm form, Outcome.Refuted counterexample) {
@@ -298,7 +301,7 @@ public final class ObligationProver {
             Patience patience = Objects.requireNonNull(provisional.get(obligation));
             return single.prove(obligation, patience, new LongAttemptBudget(List.of()), start);
         });
-        return new ObligationDecisions(decided);
+        return new ObligationDecisions(decided, triesProofs);
     }
 
     /**
@@ -381,7 +384,7 @@ public final class ObligationProver {
         Map<ProofObligation, ObligationDecision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
         tasks.forEach(task -> decided.putAll(Workers.result(task)));
-        return new ObligationDecisions(decided);
+        return new ObligationDecisions(decided, triesProofs);
     }
 
     private static boolean isFoundation(List<ProofObligation> sharing) {
@@ -431,7 +434,7 @@ public final class ObligationProver {
             return besideRefutedGoal(obligation, broken, start)
                     .orElseGet(() -> passOver(obligation, needless.get(), true, start));
         }
-        Patience asStored = options.quick() ? Patience.WHOLE : patience;
+        Patience asStored = triesProofs ? patience : Patience.WHOLE;
         Optional<ObligationDecision> known =
                 store.provedForm(obligation, asStored).flatMap(form -> single.fromStore(form, asStored, budget, start));
         if (known.isPresent()) {
@@ -456,10 +459,10 @@ public final class ObligationProver {
                     InSmallGroups.PENDING,
                     form.composed());
         }
-        return options.quick()
-                ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
-                : besideRefutedGoal(obligation, broken, start)
-                        .orElseGet(() -> single.prove(obligation, patience, budget, start));
+        return triesProofs
+                ? besideRefutedGoal(obligation, broken, start)
+                        .orElseGet(() -> single.prove(obligation, patience, budget, start))
+                : passOver(obligation, "a quick check only searches for counterexamples", false, start);
     }
 
     /**
@@ -467,7 +470,7 @@ public final class ObligationProver {
      * that of another claim is not executed. Empty for every other obligation.
      */
     private Optional<ObligationDecision> besideRefutedGoal(ProofObligation obligation, Set<String> broken, long start) {
-        Optional<String> goal = refutedGoal(broken).filter(any -> !options.quick());
+        Optional<String> goal = refutedGoal(broken).filter(any -> triesProofs);
         Optional<ComposedObligation> composed = goal.flatMap(any -> shortAttempts.composed(obligation));
         if (composed.isEmpty()) {
             return Optional.empty();

@@ -57,7 +57,7 @@ final class ShortAttempts {
     private final Prover prover;
     private final ProofsByPremises store;
     private final boolean infers;
-    private final boolean isQuick;
+    private final boolean triesProofs;
     private final BiConsumer<ObligationForm, Outcome.Refuted> whenOverruled;
 
     /** The obligations for which {@link #proof} has given one. */
@@ -79,7 +79,7 @@ final class ShortAttempts {
 
     /**
      * @param infers whether inference follows, which cuts a composed form for less than most strategies cost
-     * @param isQuick whether no proof is wanted
+     * @param triesProofs false if only counterexamples are wanted
      * @param whenOverruled is given each counterexample to a form that has a proof, perhaps several times
      */
     ShortAttempts(
@@ -88,14 +88,14 @@ final class ShortAttempts {
             ProofsByPremises store,
             List<ProofObligation> obligations,
             boolean infers,
-            boolean isQuick,
+            boolean triesProofs,
             BiConsumer<ObligationForm, Outcome.Refuted> whenOverruled) {
         this.whenOverruled = whenOverruled;
         this.session = session;
         this.prover = prover;
         this.store = store;
         this.infers = infers;
-        this.isQuick = isQuick;
+        this.triesProofs = triesProofs;
         this.hasMemory = !session.memory().isEmpty();
         this.alike = obligations.stream()
                 .filter(ShortAttempts::appliesTo)
@@ -192,7 +192,7 @@ final class ShortAttempts {
     }
 
     private Optional<ShortProof> proofOf(ObligationForm form) {
-        return isQuick || !appliesTo(form.single()) ? Optional.empty() : first.of(form);
+        return !triesProofs || !appliesTo(form.single()) ? Optional.empty() : first.of(form);
     }
 
     private Optional<ShortProof> findOrProve(ObligationForm form) {
@@ -238,7 +238,7 @@ final class ShortAttempts {
      */
     private boolean isSearchedTogether(ObligationForm form) {
         return form.composed().isEmpty()
-                && (isQuick
+                && (!triesProofs
                         || recalledForms(form.single())
                                 .findFirst()
                                 .map(form::equals)
@@ -285,7 +285,7 @@ final class ShortAttempts {
     }
 
     private Optional<ShortProof> continueProof(ObligationForm form) {
-        if (isQuick
+        if (!triesProofs
                 || !appliesTo(form.single())
                 || isLeftToInference(form)
                 || counterexampleTo(form).isPresent()) {
@@ -334,6 +334,8 @@ final class ShortAttempts {
         List<Sequent> sequents =
                 together(premises).stream().map(ObligationForm::sequent).toList();
         int least = session.groups().least();
-        return isQuick ? prover.searchedAgainstProofs(sequents, least) : new BoundedCheck(prover, least).of(sequents);
+        return triesProofs
+                ? new BoundedCheck(prover, least).of(sequents)
+                : prover.searchedAgainstProofs(sequents, least);
     }
 }

@@ -10,7 +10,7 @@ import dev.earshot.verifier.pipeline.runs.RunSearchQuery.Budget;
  *
  * @param least the smallest group that the constraints allow
  */
-record RunSearchLimits(RoundSystem system, Options options, int least) {
+record RunSearchLimits(RoundSystem system, Options options, int least, boolean wantsLargeGroups) {
     /** The most processes in a run among blocks. A schedule grows with the square of that number. */
     static final int LARGEST = 100;
 
@@ -84,6 +84,6 @@ record RunSearchLimits(RoundSystem system, Options options, int least) {
 
     /** A quick check, or less than the usual budget, asks for small groups only. */
     boolean affordsLargeGroups() {
-        return !options.quick() && affordsSampling();
+        return wantsLargeGroups && affordsSampling();
     }
 }

@@ -4,7 +4,6 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
@@ -12,10 +11,14 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.runs.RunSearchEngine.Coverage;
 import dev.earshot.verifier.pipeline.runs.RunSearchFindings.Quality;
 import dev.earshot.verifier.pipeline.runs.RunSearchQuery.Goal;
+import dev.earshot.verifier.pipeline.setup.OptionalStep;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.SmallestGroups;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * Searches runs from the initial states, first by exploration and then by each {@link RunSearch}, and collects those that break claims. For one thread
@@ -58,8 +60,6 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     /**
      * Searches that have not begun.
      *
-     * @param infers whether the verification infers the invariants that open obligations lack
-     * @param cancelled asked whether to stop soon
      * @param told is given each claim that is broken, with the run, as soon as it is found
      */
     public RunSearches(
@@ -67,16 +67,16 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
             Instances<P> instances,
             RoundSystem system,
             SmallestGroups groups,
-            Options options,
-            boolean infers,
-            Prover searcher,
-            BooleanSupplier cancelled,
+            VerificationServices services,
             BiConsumer<String, Trace> told) {
+        VerificationScheduler scheduler = services.scheduler();
+        Prover searcher = scheduler.prover(services.options().searching(), Attempt.Stage.RUNS);
         this.findings = new RunSearchFindings(told);
-        this.engines = new RunSearchEngines<>(protocol, instances, system, searcher, cancelled, findings);
-        this.limits = new RunSearchLimits(system, options, groups.least());
+        this.engines = new RunSearchEngines<>(protocol, instances, system, searcher, scheduler::isCancelled, findings);
+        this.limits = new RunSearchLimits(
+                system, services.options(), groups.least(), services.runs(OptionalStep.LARGE_GROUPS));
         this.claims = new OpenClaims(system, findings);
-        this.queries = new RunSearchQueries(engines, limits, claims, infers);
+        this.queries = new RunSearchQueries(engines, limits, claims, services.infers());
         this.minimiser = new RunMinimiser(engines, limits, claims);
     }
 

@@ -4,8 +4,6 @@ package dev.earshot.verifier.pipeline.setup;
  * What becomes of invariants that the specification lacks.
  */
 public enum InferenceMode {
-    /** They are not searched, and the stated ones that are not asked for are taken as given. */
-    OTHERS_GIVEN,
     /** They are not searched. */
     OFF,
     /** A short search names them in the advice on open claims. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * What a verifier was made with.
  *
  * @param help what it finds out about termination
+ * @param mode what the verification is for; the options add {@link VerificationMode#QUICK}
  */
 public record VerificationSetup(
         Options options,
@@ -23,8 +24,9 @@ public record VerificationSetup(
         Optional<SecondSolver> second,
         InferenceMode inference,
         Optional<LemmaDirectory> lemmas,
-        TerminationHelp help) {
-    /** One that does not diagnose. */
+        TerminationHelp help,
+        VerificationMode mode) {
+    /** One for a full verification that does not diagnose. */
     public VerificationSetup(
             Options options,
             Progress progress,
@@ -33,28 +35,44 @@ public record VerificationSetup(
             Optional<SecondSolver> second,
             InferenceMode inference,
             Optional<LemmaDirectory> lemmas) {
-        this(options, progress, reader, store, second, inference, lemmas, TerminationHelp.NONE);
+        this(options, progress, reader, store, second, inference, lemmas, TerminationHelp.NONE, VerificationMode.FULL);
+    }
+
+    /** Whether the verification takes the step. */
+    public boolean runs(OptionalStep step) {
+        return step.runsIn(mode) && (!options.quick() || step.runsIn(VerificationMode.QUICK));
     }
 
     /** The setup for a verification within this one, of which the user sees only what it leads to. */
-    public VerificationSetup silent() {
-        return new VerificationSetup(options, Progress.none(), reader, store, second, inference, lemmas);
+    public VerificationSetup within(VerificationMode inner) {
+        return new VerificationSetup(
+                options, Progress.none(), reader, store, second, inference, lemmas, TerminationHelp.NONE, inner);
+    }
+
+    /** The same in this mode. */
+    public VerificationSetup with(VerificationMode other) {
+        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, help, other);
     }
 
     /** The same with this help. */
     public VerificationSetup with(TerminationHelp other) {
-        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other);
+        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other, mode);
     }
 
     /** The same with this store. */
     public VerificationSetup with(ProofStore other) {
-        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help);
+        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help, mode);
+    }
+
+    /** The same with this inference, and these saved lemmas for it. */
+    public VerificationSetup with(InferenceMode other, Optional<LemmaDirectory> saved) {
+        return new VerificationSetup(options, progress, reader, store, second, other, saved, help, mode);
     }
 
     /** The setup for the proof of derived good rounds, whose specification has the inferred lemmas already. */
     public VerificationSetup ofDerived() {
-        return new VerificationSetup(
-                options, Progress.none(), reader, store, Optional.empty(), inference, Optional.empty());
+        return new VerificationSetup(options, progress, reader, store, Optional.empty(), inference, Optional.empty())
+                .within(VerificationMode.TRIAL);
     }
 
     /** New threads for one verification, which the caller closes. */

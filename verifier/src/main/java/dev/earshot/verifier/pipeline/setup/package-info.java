@@ -1,4 +1,4 @@
-/** What a verifier was made with, as each step of the pipeline sees it. */
+/** What each step of the pipeline is given: the settings, the mode and the services of its verification. */
 @NullMarked
 package dev.earshot.verifier.pipeline.setup;
 

@@ -13,8 +13,8 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
-import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
@@ -172,12 +172,8 @@ class AllLogLevelsTest {
                 Optional.empty(),
                 InferenceMode.OFF,
                 Optional.empty());
-        ReadProtocol<?> read = new ReadProtocol<>(
-                protocol,
-                setup.reader().read(protocol),
-                setup,
-                new TaskResultCache(ProofStore.none(), () -> false),
-                scheduler);
+        ReadProtocol<?> read =
+                new ReadProtocol<>(protocol, setup.reader().read(protocol), new VerificationServices(setup, scheduler));
         assertThat(read.reading().refusals()).isEmpty();
         new TranslationCrossCheck<>(read).compared();
         return new BranchSurvey(read);

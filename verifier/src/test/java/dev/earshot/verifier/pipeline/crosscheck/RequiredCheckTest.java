@@ -14,6 +14,7 @@ import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.toy.ToyPriceVote;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.SecondSolver;
+import dev.earshot.verifier.SecondSolver.Answer;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.PlantedMisreading;
 import dev.earshot.verifier.bytecode.Reader;
@@ -23,10 +24,12 @@ import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.crosscheck.phases.PlantedCompositions;
-import dev.earshot.verifier.pipeline.proof.ObligationContext;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
 import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
+import dev.earshot.verifier.pipeline.proof.ObligationProver;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
@@ -115,15 +118,13 @@ class RequiredCheckTest {
     // a verification without a fault, of which a test replaces one thing
     private Protocol<Listener> protocol = Protocol.of(Listener::new);
     private Reading reading = Reader.create().read(protocol);
-    private ObligationContext<Listener> context = new ObligationContext<>(
+    private ProofProblem<Listener> problem = ProofProblem.of(
             protocol,
             reading.read().orElseThrow(),
             reading.orElseThrow(),
             new ProtocolCodeDigests(protocol),
-            results,
-            scheduler,
-            setup(SecondSolver.Answer.UNSATISFIABLE));
-    private ObligationDecisions decisions = new ObligationDecisions(Map.of());
+            services(SecondSolver.Answer.UNSATISFIABLE));
+    private ObligationDecisions decisions = new ObligationDecisions(Map.of(), true);
     private ProvedClaims proved = ProvedClaims.of(List.of(TRUE_CLAIM));
     private SecondSolver.Answer secondAnswer = SecondSolver.Answer.UNSATISFIABLE;
 
@@ -132,7 +133,7 @@ class RequiredCheckTest {
         scheduler.close();
     }
 
-    private static VerificationSetup setup(SecondSolver.Answer always) {
+    private VerificationServices services(SecondSolver.Answer always) {
         SecondSolver second = new SecondSolver() {
             @Override
             public String name() {
@@ -144,7 +145,7 @@ class RequiredCheckTest {
                 return Collections.nCopies(scripts.size(), always);
             }
         };
-        return new VerificationSetup(
+        VerificationSetup setup = new VerificationSetup(
                 ToyBudget.options().validating(200),
                 Progress.none(),
                 Reader.create(),
@@ -152,10 +153,11 @@ class RequiredCheckTest {
                 Optional.of(second),
                 InferenceMode.OFF,
                 Optional.empty());
+        return new VerificationServices(setup, results, scheduler);
     }
 
     private ReadProtocol<Listener> subject() {
-        return new ReadProtocol<>(protocol, reading, setup(secondAnswer), results, scheduler);
+        return new ReadProtocol<>(protocol, reading, services(secondAnswer));
     }
 
     /** The searches have refuted the false claim, which is no fault unless that is taken for proved. */
@@ -167,7 +169,7 @@ class RequiredCheckTest {
                 .failure()
                 .orElseThrow();
         return new ProofsToCheck(
-                context,
+                problem,
                 decisions,
                 proved,
                 List.of(),
@@ -219,7 +221,8 @@ class RequiredCheckTest {
                 new Planted(
                         () -> PlantedMisreading.maxAsMin(() -> resultOf(row)), "in a copy of the code with 2 for 400");
             case SECOND_SOLVER -> {
-                decisions = context.trial().decide(Set.of());
+                decisions =
+                        ObligationProver.silent(problem, services(secondAnswer)).decide(Set.of());
                 secondAnswer = SecondSolver.Answer.SATISFIABLE;
                 yield new Planted(() -> resultOf(row), "the second solver contradicts a proof");
             }
@@ -231,14 +234,7 @@ class RequiredCheckTest {
         Protocol<ToyPriceVote> priced = ToyPriceVote.claiming(ToyPriceVote::claimLimit);
         RoundSystem system = Reader.create().read(priced).orElseThrow();
         return new ProofsToCheck(
-                new ObligationContext<>(
-                        priced,
-                        system,
-                        system,
-                        new ProtocolCodeDigests(priced),
-                        results,
-                        scheduler,
-                        setup(secondAnswer)),
+                ProofProblem.of(priced, system, system, new ProtocolCodeDigests(priced), services(secondAnswer)),
                 decisions,
                 ProvedClaims.all(system),
                 List.of(ToyPriceVote.LIMIT),
@@ -260,26 +256,30 @@ class RequiredCheckTest {
                 PlantedCompositions.renamed(right, right.phase().at(1, Vocabulary.HEARD), Vocabulary.HEARD);
         ObligationDecision any =
                 provisionalDecisions().byObligation().values().iterator().next();
-        context =
-                new ObligationContext<>(ending, system, system, context.code, results, scheduler, setup(secondAnswer));
-        return new ObligationDecisions(Map.of(
-                last,
-                new ObligationDecision(
-                        any.report(), any.shown(), any.outcome(), false, any.smallGroups(), Optional.of(wrong))));
+        problem = ProofProblem.of(ending, system, system, problem.code(), services(secondAnswer));
+        return new ObligationDecisions(
+                Map.of(
+                        last,
+                        new ObligationDecision(
+                                any.report(),
+                                any.shown(),
+                                any.outcome(),
+                                false,
+                                any.smallGroups(),
+                                Optional.of(wrong))),
+                true);
     }
 
     /** The quick proofs of the true invariant, as they are told before their small groups are searched. */
     private ObligationDecisions provisionalDecisions() {
-        ObligationContext<Listener> ofInvariant = new ObligationContext<>(
+        ProofProblem<Listener> ofInvariant = ProofProblem.of(
                 protocol,
-                context.read,
-                ObligationContext.only(context.system, TRUE_CLAIM),
-                context.code,
-                results,
-                scheduler,
-                setup(secondAnswer));
+                problem.read(),
+                ProofProblem.only(problem.system(), TRUE_CLAIM),
+                problem.code(),
+                services(secondAnswer));
         AtomicReference<ObligationDecisions> told = new AtomicReference<>();
-        ofInvariant.trial().attempt(() -> {}, told::set);
+        ObligationProver.silent(ofInvariant, services(secondAnswer)).attempt(() -> {}, told::set);
         return told.get();
     }
 
@@ -315,7 +315,7 @@ class RequiredCheckTest {
 
     @Test
     void without_a_fault_every_row_has_a_result_and_none_contradicts() {
-        decisions = context.trial().decide(Set.of());
+        decisions = ObligationProver.silent(problem, services(secondAnswer)).decide(Set.of());
 
         CheckResults all = new CrossCheckRunner(subject()).await(proofs());
 
@@ -339,7 +339,7 @@ class RequiredCheckTest {
                                 it.outcome(),
                                 false,
                                 ObligationDecision.InSmallGroups.REFUTED)));
-        decisions = new ObligationDecisions(overruled);
+        decisions = new ObligationDecisions(overruled, true);
 
         assertThat(resultOf(RequiredCheck.BOUNDED_CHECK))
                 .isInstanceOfSatisfying(
@@ -349,7 +349,7 @@ class RequiredCheckTest {
 
     @Test
     void a_check_that_leaves_something_out_says_why() {
-        decisions = context.trial().decide(Set.of());
+        decisions = ObligationProver.silent(problem, services(secondAnswer)).decide(Set.of());
         secondAnswer = SecondSolver.Answer.UNKNOWN;
 
         assertThat(resultOf(RequiredCheck.SECOND_SOLVER))

@@ -7,6 +7,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
@@ -16,16 +17,20 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.liveness.Polls;
+import dev.earshot.verifier.pipeline.proof.InferredLemmas;
 import dev.earshot.verifier.pipeline.proof.ObligationDecision;
 import dev.earshot.verifier.pipeline.proof.ObligationProver;
-import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.pipeline.proof.PlantedProofs;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.StoredTerm;
 import dev.earshot.verifier.prove.obligation.OperationOrigin;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
-import dev.earshot.verifier.refute.Culprits;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.Map;
@@ -170,23 +175,18 @@ class ProofMemoryTest {
                 List.of());
         Options options = ToyBudget.options();
         try (VerificationScheduler scheduler = new VerificationScheduler(1, (done, total, task) -> {})) {
-            Prover prover = scheduler.prover(options.proving());
-            Session session = new Session(system, prover);
-            Outcome proof = session.memory().briefly(prover, sequent, ProofStrategy.TABLE);
+            VerificationServices services = PlantedProofs.services(options, ProofStore.none(), scheduler);
+            // no code evaluates the planted goal, as none evaluates an inferred lemma
+            InferredLemmas.Invariant goal = new InferredLemmas.Invariant(
+                    sequent.name(), false, Map.of(0, StoredTerm.of(Literal.TRUE)), List.of());
+            ProofProblem<?> problem = ProofProblem.of(
+                            protocol, system, system, new ProtocolCodeDigests(protocol), services)
+                    .with(new InferredLemmas(List.of(goal), List.of(), List.of()), services);
+            Outcome proof = problem.session().memory().briefly(problem.prover(), sequent, ProofStrategy.TABLE);
             assertThat(proof).isInstanceOf(Outcome.Proved.class);
 
             ObligationDecision decision = new ObligationProver(
-                            session,
-                            prover,
-                            List.of(obligation),
-                            options,
-                            false,
-                            new TaskResultCache(ProofStore.none(), () -> false),
-                            scheduler,
-                            any -> Optional.empty(),
-                            new Culprits(system),
-                            "Planted",
-                            (decided, report) -> {})
+                            problem, services, List.of(obligation), (decided, report) -> {})
                     .decide(Set.of())
                     .byObligation()
                     .get(obligation);

@@ -1,0 +1,320 @@
+package dev.earshot.verifier.pipeline.verdicts;
+
+import static dev.earshot.verifier.pipeline.verdicts.ClaimNames.claimsWith;
+import static dev.earshot.verifier.pipeline.verdicts.ClaimNames.names;
+import static dev.earshot.verifier.pipeline.verdicts.ClaimNames.quoted;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.lockstep.Telling;
+import dev.earshot.specs.lockstep.ToldResults;
+import dev.earshot.verifier.ConsensusClaims;
+import dev.earshot.verifier.Goals;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.logic.formula.Sequent;
+import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.OutputReading;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
+import dev.earshot.verifier.pipeline.setup.VerificationServices;
+import dev.earshot.verifier.prove.obligation.results.ClaimsOnOutputs;
+import dev.earshot.verifier.prove.obligation.results.ResultProofs;
+import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.Prover;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Carries the verdicts on lock-step runs over to the results that users get. A process's result is its first output, or
+ * one that it is {@linkplain Telling told}.
+ *
+ * <p>Where results are told, a claim stays proved only if it is proved of told results too, or the author has excepted
+ * it. The same goes for a claim that is proved given others.
+ *
+ * <p>A claim that compares outputs stays proved only if outputs are proved not to change, whether or not that is stated.
+ */
+@NullMarked
+final class ResultVerdicts {
+    /** Whether a sequent was proved, as the store keeps it. */
+    private record Answer(boolean isProved) {}
+
+    private final ProofProblem<?> problem;
+    private final VerificationServices services;
+    private final ProvisionalVerdicts lockstep;
+    private final Telling<?> telling;
+    private final Set<String> proved;
+
+    /** The proved claims, and those that are proved given others. An open invariant is given in all of them. */
+    private final Set<String> provedOrGiven;
+
+    private final Optional<ResultProofs> proofs;
+    private final Optional<ClaimsOnOutputs> onOutputs;
+    private final Map<String, String> examples = new HashMap<>();
+
+    private ResultVerdicts(
+            ProofProblem<?> problem,
+            VerificationServices services,
+            Optional<OutputReading> output,
+            ProvisionalVerdicts lockstep) {
+        this.problem = problem;
+        this.services = services;
+        this.lockstep = lockstep;
+        this.telling = problem.protocol().telling();
+        this.proved = claimsWith(lockstep.claims(), Verdict.Proved.class::isInstance);
+        this.provedOrGiven = claimsWith(lockstep.claims(), ProofGate::saysProved);
+        this.proofs =
+                output.map(it -> new ResultProofs(problem.system(), it, provedOrGiven::contains, new StoredSolver()));
+        this.onOutputs = output.map(it -> new ClaimsOnOutputs(problem.system(), it, new StoredSolver()::provesAtOnce));
+    }
+
+    /**
+     * The verdicts for users.
+     *
+     * @param output empty if it cannot be read
+     */
+    static ProvisionalVerdicts of(
+            ProofProblem<?> problem,
+            VerificationServices services,
+            Optional<OutputReading> output,
+            ProvisionalVerdicts lockstep) {
+        ResultVerdicts verdicts = new ResultVerdicts(problem, services, output, lockstep);
+        if (verdicts.provedOrGiven.isEmpty() || services.scheduler().isCancelled()) {
+            return lockstep;
+        }
+        ProvisionalVerdicts derived =
+                verdicts.telling.mightHappen() ? verdicts.ofToldResults() : verdicts.ofComputedResults();
+        // the findings qualify proofs
+        return verdicts.proved.isEmpty() ? lockstep.with(derived.claims()) : verdicts.ofFirstOutputs(derived);
+    }
+
+    /** Results are first outputs, and p0 may withdraw its 0 before p1 puts out 1. */
+    private ProvisionalVerdicts ofFirstOutputs(ProvisionalVerdicts derived) {
+        // ResultPremises has made the claims rest on an irrevocability that is stated
+        if (problem.protocol().spec().agreesOnOutput()
+                || onOutputs
+                        .filter(it -> it.implyIrrevocability(proved::contains))
+                        .isPresent()) {
+            return derived;
+        }
+        Set<String> comparing = claimsWith(derived.claims(), Verdict.Proved.class::isInstance).stream()
+                .filter(name -> ResultPremises.comparesOutputs(problem.protocol(), onOutputs, name))
+                .collect(Collectors.toSet());
+        if (comparing.isEmpty()
+                || proofs.filter(ResultProofs::provesIrrevocability).isPresent()) {
+            return derived;
+        }
+        Verdict unknown = new Verdict.Unknown(
+                "it is proved of the outputs in each round, but not of results: a result is a first output, and it is not"
+                        + " proved that outputs never change",
+                Optional.empty(),
+                "",
+                "state spec.step(\"irrevocability\", Consensus.irrevocability()), to get a run in which an output"
+                        + " changes, or the case that its proof lacks");
+        List<ClaimReport> claims = derived.claims().stream()
+                .map(claim -> comparing.contains(claim.name()) ? ResultPremises.with(claim, unknown) : claim)
+                .toList();
+        List<GuidedClaim> open = Stream.concat(
+                        derived.openIfTold().stream(), proofs.flatMap(ResultProofs::irrevocability).stream())
+                .toList();
+        return derived.with(claims).withToldResults(derived.provedIfTold(), open);
+    }
+
+    private ProvisionalVerdicts ofToldResults() {
+        Optional<String> forgery = unprovedWitnessCondition();
+        if (forgery.isPresent()) {
+            return ofForgedResults(forgery.get());
+        }
+        List<? extends Claim<?>> required = telling.claims().stream()
+                .filter(claim -> provedOrGiven.contains(claim.name()) && !ConsensusClaims.justifiesTelling(claim))
+                .toList();
+        List<String> unproved = names(required, claim -> failsIfLate(claim) || !holdsIfTold(claim));
+        List<String> late = names(required, this::failsIfLate);
+        // of a DecidingProcess the probe finds no harm that a proof excludes, so it is only asked if one is missing
+        boolean isExact =
+                DecidingProcess.class.isAssignableFrom(problem.protocol().type());
+        if ((!unproved.isEmpty() || !isExact) && !telling.mayHappen()) {
+            return telling.isPossible() ? lockstep.and(new ResultFinding.Harmful(unproved)) : ofComputedResults();
+        }
+        List<String> held = names(required, claim -> proved.contains(claim.name()) && !unproved.contains(claim.name()));
+        List<String> restated = held.stream().filter(this::readsResults).toList();
+        List<ClaimReport> claims = lockstep.claims().stream()
+                .map(claim -> unproved.contains(claim.name())
+                        ? withheld(claim, late.contains(claim.name()), unproved)
+                        : claim)
+                .toList();
+        List<GuidedClaim> open = unproved.stream()
+                .filter(name -> !late.contains(name) && example(name).isEmpty())
+                .flatMap(name -> proofs.map(it -> it.ifAllAreTold(name)).stream())
+                .toList();
+        return (telling.isPossible() ? lockstep : ofComputedResults())
+                .with(claims)
+                .and(new ResultFinding.Told(required, restated))
+                .withToldResults(held, open);
+    }
+
+    private boolean readsResults(String claim) {
+        return proofs.map(it -> it.readsResults(claim)).orElse(true);
+    }
+
+    /** The first reason why liars may suffice to make a process take a result. */
+    private Optional<String> unprovedWitnessCondition() {
+        return telling.witnessConditions().claims().stream()
+                .map(Claim::name)
+                .filter(name ->
+                        proofs.filter(it -> it.provesWitnessCondition(name)).isEmpty())
+                .findFirst()
+                .filter(any -> telling.mayHappen());
+    }
+
+    /**
+     * A forged result need not even agree with the others. It is irrevocable all the same: only a process without a result
+     * is told one, and that process keeps it.
+     */
+    private ProvisionalVerdicts ofForgedResults(String condition) {
+        List<String> unproved = names(
+                telling.claims(),
+                claim -> provedOrGiven.contains(claim.name())
+                        && readsResults(claim.name())
+                        && !ConsensusClaims.isIrrevocability(claim));
+        String why = ": it is not proved that " + condition + ", so a process that lags may be told a lie";
+        String hint = "assume in the class a bound on the liars that no round changes, or " + forbidding();
+        List<ClaimReport> claims = lockstep.claims().stream()
+                .map(claim -> unproved.contains(claim.name()) ? withheld(claim, why, hint) : claim)
+                .toList();
+        return lockstep.with(claims);
+    }
+
+    private boolean holdsIfTold(Claim<?> claim) {
+        BooleanSupplier isBroken = () -> !example(claim.name()).isEmpty();
+        return ToldResults.isUnaffected(claim)
+                || proofs.filter(it -> it.holdsIfTold(claim.name(), isBroken)).isPresent();
+    }
+
+    /**
+     * The proofs have all processes in the same round, but one that is told while it lags keeps the fields of an earlier
+     * round. An invariant or lemma that holds a result only against the fields of others is about that common round, for
+     * computed results too.
+     */
+    private boolean failsIfLate(Claim<?> claim) {
+        String name = claim.name();
+        boolean isGoal = goals(problem.protocol()).anyMatch(name::equals);
+        return !ToldResults.isUnaffected(claim)
+                && proofs.filter(it -> isGoal ? it.restsOnTellersRound(name) : it.restsOnToldProcessesFields(name))
+                        .isPresent();
+    }
+
+    /** The goals that a told result may affect. A sequence has those of its parts as invariants and lemmas. */
+    private static Stream<String> goals(Protocol<?> protocol) {
+        Spec<?> spec = protocol.spec();
+        Set<String> safety = Goals.of(spec);
+        Stream<String> own = Stream.concat(
+                names(spec.claims(), it -> safety.contains(it.name()) && !ToldResults.isUnaffected(it)).stream(),
+                spec.terminations().stream().map(GoodPhases::name));
+        List<Protocol<?>> parts = ProtocolStructure.parts(protocol);
+        return Stream.concat(
+                own,
+                IntStream.range(0, parts.size())
+                        .boxed()
+                        .flatMap(i -> goals(parts.get(i))
+                                .map(ProtocolStructure.inherited(protocol).get(i)::name)));
+    }
+
+    /** @param all the claims that are withheld, so that one statement settles them */
+    private ClaimReport withheld(ClaimReport claim, boolean failsIfLate, List<String> all) {
+        String example = example(claim.name());
+        String statements = forbidding()
+                + "; or, if only computed results are meant, name the " + (all.size() == 1 ? "claim" : "claims")
+                + " in spec.allowTelling(" + quoted(all) + ")";
+        if (!example.isEmpty()) {
+            return withheld(claim, example, statements);
+        }
+        return failsIfLate
+                ? withheld(
+                        claim, ": a process that is told while it lags has the fields of an earlier round", statements)
+                : withheld(
+                        claim,
+                        "",
+                        "if no told result can break it, state as an invariant what holds of all processes once one has"
+                                + " an output; otherwise " + statements);
+    }
+
+    private static ClaimReport withheld(ClaimReport claim, String detail, String hint) {
+        String premise = claim.verdict() instanceof Verdict.Given given ? "given " + quoted(given.claims()) + ", " : "";
+        Verdict unknown = new Verdict.Unknown(
+                premise + "it is proved of the results that processes compute, but not of one that a process is told"
+                        + " by another" + detail,
+                Optional.empty(),
+                "",
+                hint);
+        return ResultPremises.with(claim, unknown);
+    }
+
+    /** The class may tell although the verified specification does not. */
+    private String forbidding() {
+        return "state spec.forbidTelling()"
+                + (telling.isOn()
+                        ? ""
+                        : " in the specification of " + problem.protocol().name()
+                                + " itself, since that decides what its engines do");
+    }
+
+    /** A run in which a told result breaks the claim, in words; empty if none is found. */
+    private String example(String claim) {
+        return examples.computeIfAbsent(claim, this::searchedExample);
+    }
+
+    private String searchedExample(String claim) {
+        return lockstep.proved()
+                .toldRuns(problem, services)
+                .against(Set.of(claim))
+                .map(run -> ": "
+                        + Telling.example(
+                                run.schedule().parameters(),
+                                run.schedule().inputs(),
+                                run.violation().orElseThrow()))
+                .orElse("");
+    }
+
+    private ProvisionalVerdicts ofComputedResults() {
+        return lockstep.and(new ResultFinding.NotTold(proved, onOutputs));
+    }
+
+    private final class StoredSolver implements ResultProofs.Solver {
+        @Override
+        public boolean provesAtOnce(Sequent sequent) {
+            return stored("glance", sequent, () -> problem.prover().glance(sequent));
+        }
+
+        @Override
+        public boolean proves(Sequent sequent) {
+            Prover prover = problem.prover();
+            int least = problem.session().groups().least();
+            return stored(
+                    "little",
+                    sequent,
+                    () -> prover.prove(prover.searched(List.of(sequent), least).get(0), Prover.Patience.LITTLE));
+        }
+
+        private boolean stored(String patience, Sequent sequent, Supplier<Outcome> attempt) {
+            return services.results()
+                    .of(
+                            Answer.class,
+                            () -> List.of(patience, sequent, services.options().proving()))
+                    .orElse(() -> new Answer(attempt.get() instanceof Outcome.Proved))
+                    .isProved();
+        }
+    }
+}
