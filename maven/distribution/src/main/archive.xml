@@ -35,10 +35,10 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>benchmarks/*.md</include>
-        <include>benchmarks/derivation/answers.md</include>
         <include>cli/src/test/resources/releases/README.md</include>
         <include>corpus/README.md</include>
         <include>corpus/answers.tsv</include>
+        <include>corpus/termination/unclaimed/answers.md</include>
         <include>docs/**</include>
         <!-- the sources that the pages link to -->
         <include>benchmarks/healing.sh</include>
