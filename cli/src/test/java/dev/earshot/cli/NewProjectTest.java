@@ -254,7 +254,7 @@ class NewProjectTest {
 
     @Test
     void an_older_project_is_told_how_to_prove_every_algorithm() throws IOException {
-        String pom = Files.readString(Path.of("src/test/resources/releases/0.9.0/project-akka-pom.xml"));
+        String pom = Files.readString(Path.of("src/test/resources/releases/0.10.0/project-akka-pom.xml"));
         Files.writeString(folder.resolve("pom.xml"), pom);
 
         assertThat(Ran.in(folder, "new", "--upgrade", ".").out())

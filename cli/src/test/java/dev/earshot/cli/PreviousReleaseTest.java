@@ -83,9 +83,9 @@ class PreviousReleaseTest {
                 oldClientIsServedBy(p);
             }
 
-            // the journal was migrated, so a member goes back without it
+            // a member can go back without its journal, whatever format that has now
             members.get(0).destroyForcibly().onExit().join();
-            Files.move(folder.resolve("journal/p0"), folder.resolve("migrated"));
+            Files.move(folder.resolve("journal/p0"), folder.resolve("upgraded"));
             loadUntil(decisions -> !told(decisions, 0));
             earshot(OWN_JDK, PreviousJar.require().toString(), "back-p0", "node", "group.conf", "p0");
             loadUntil(decisions -> told(decisions, 0, 1, 2));
@@ -100,8 +100,8 @@ class PreviousReleaseTest {
         assertThat(decided).hasSameSizeAs(proposals);
         for (int p = 0; p < 3; p++) {
             assertThat(said("new-p" + p))
-                    .contains("has read its journal", "has migrated its journal")
-                    .doesNotContain("does not fit", "meets a new p1", "meets a new p2");
+                    .contains("has read its journal")
+                    .doesNotContain("has migrated its journal", "does not fit", "meets a new p1", "meets a new p2");
             assertThat(said("old-p" + p)).doesNotContain("does not fit", "meets a new", "give all members");
         }
         System.out.println(decided.size() + " instances kept their results");
@@ -233,13 +233,15 @@ class PreviousReleaseTest {
         assertThat(exit).isZero();
     }
 
+    /** A class counts as the catalogue's only beside {@code Catalog}. Elsewhere it is a user's, whose instructions must stay. */
     private Path recompiled() throws Exception {
         Path classes = folder.resolve("classes");
-        Path source =
-                Repository.root().resolve("protocols/src/main/java/dev/earshot/protocols/consensus/LastVoting.java");
+        Path sources = Repository.root().resolve("protocols/src/main/java/dev/earshot/protocols");
+        String algorithm = sources.resolve("consensus/LastVoting.java").toString();
+        String catalogue = sources.resolve("Catalog.java").toString();
         String javac = NEW_JDK.resolve("bin/javac").toString();
         Process compiler =
-                start("javac", List.of(javac, "-g:none", "-cp", CLASS_PATH, "-d", "classes", source.toString()));
+                start("javac", List.of(javac, "-g:none", "-cp", CLASS_PATH, "-d", "classes", algorithm, catalogue));
         assertThat(compiler.waitFor()).as(said("javac")).isZero();
         return classes;
     }

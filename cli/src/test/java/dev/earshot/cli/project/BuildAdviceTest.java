@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code new --add} prints. {@code .ci/builds} pastes it into real builds. */
 class BuildAdviceTest {
-    private static final Path RELEASED = Path.of("src/test/resources/releases/0.9.0/project-pom.xml");
+    private static final Path RELEASED = Path.of("src/test/resources/releases/0.10.0/project-pom.xml");
 
     @TempDir
     Path folder;

@@ -3,6 +3,7 @@ package dev.earshot.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.journal.FileDisk;
@@ -10,9 +11,11 @@ import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.InstanceBar;
+import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -193,6 +196,42 @@ class FrozenJournalsTest {
             assertThat(each.get(5, TimeUnit.MINUTES)).isEqualTo(result);
         }
         return result;
+    }
+
+    @Tag("medium")
+    @Test
+    void members_have_all_results_of_their_archives_with_the_order_of_their_collections() throws Exception {
+        Path journals = FrozenRelease.ELEVENTH.unpack("journals.zip", "orders", folder);
+        GroupConfig config = GroupConfig.read(Files.writeString(
+                journals.resolve("group.conf"),
+                "name = orders\njournal = \".\"\nmembers = [%s]".formatted(onFreePorts())));
+        List<String> told = Files.readAllLines(journals.resolve("told.txt"));
+        assertThat(told).hasSize(1400);
+
+        try (URLClassLoader loader = FrozenRelease.loader(FrozenRelease.ELEVENTH.file("classes.jar"))) {
+            for (int p = 0; p < 3; p++) {
+                assertThat(journals.resolve("p" + p + "/results")).isNotEmptyFile();
+                members.put(
+                        p,
+                        Member.ofAny(Protocol.of(LastVoting.class, Map.of()))
+                                .values(loader.loadClass("library.Order"))
+                                .notices(notice -> {})
+                                .carrier(carrier(p))
+                                .join(config, "p" + p));
+                // an unpacked folder is a copy, which its operator confirms
+                Files.createFile(journals.resolve("p" + p + "/.moved"));
+            }
+
+            for (Member<Object, Object> member : members.values()) {
+                for (int instance = 1; instance <= told.size(); instance++) {
+                    assertThat(member.read(instance)
+                                    .toCompletableFuture()
+                                    .get(5, TimeUnit.MINUTES)
+                                    .map(Object::toString))
+                            .contains(told.get(instance - 1));
+                }
+            }
+        }
     }
 
     private Path start(FrozenGroup group, FrozenRelease release, int... processes) throws IOException {

@@ -30,10 +30,11 @@ enum FrozenRelease {
     SEVENTH("0.6.0"),
     EIGHTH("0.7.0"),
     NINTH("0.8.0"),
-    TENTH("0.9.0");
+    TENTH("0.9.0"),
+    ELEVENTH("0.10.0");
 
     /** The only one whose manual and projects are frozen too. */
-    static final FrozenRelease PREVIOUS = TENTH;
+    static final FrozenRelease PREVIOUS = ELEVENTH;
 
     private static final Map<FrozenRelease, Path> COMPILED = new ConcurrentHashMap<>();
 

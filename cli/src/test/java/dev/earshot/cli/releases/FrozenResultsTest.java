@@ -50,7 +50,8 @@ class FrozenResultsTest {
             FrozenRelease.SEVENTH,
             FrozenRelease.EIGHTH,
             FrozenRelease.NINTH,
-            FrozenRelease.TENTH);
+            FrozenRelease.TENTH,
+            FrozenRelease.ELEVENTH);
 
     @TempDir
     Path folder;
@@ -165,7 +166,7 @@ class FrozenResultsTest {
             assertThat(problems(opened(release.file("report.schema.json")), report))
                     .isEmpty();
         }
-        for (FrozenRelease release : List.of(FrozenRelease.NINTH, FrozenRelease.TENTH)) {
+        for (FrozenRelease release : List.of(FrozenRelease.NINTH, FrozenRelease.TENTH, FrozenRelease.ELEVENTH)) {
             assertHasColumnsAndTotal(folder.resolve("attempts.tsv"), release.file("attempts.tsv"));
         }
     }

@@ -26,6 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OtherRuntimeTest {
     private static final Path TESTS = Path.of("src/test").toAbsolutePath();
     private static final Path RELEASES = TESTS.resolve("resources/releases");
+
+    /** Their studies name no class of their {@code classes.jar}, and no later release has mended their intervals. */
+    private static final List<String> RECENT = List.of("0.9.0", "0.10.0");
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static AlteredEarshot altered;
@@ -69,7 +73,7 @@ class OtherRuntimeTest {
             String release = RELEASES.relativize(frozen).getName(0).toString();
             Path jar = RELEASES.resolve(List.of("0.3.0", "0.4.0").contains(release) ? "0.2.0" : release)
                     .resolve("classes.jar");
-            if (Files.exists(jar) && !release.equals("0.9.0")) {
+            if (Files.exists(jar) && !RECENT.contains(release)) {
                 all.addAll(List.of("--classpath", jar));
             }
         }
@@ -177,9 +181,11 @@ class OtherRuntimeTest {
         assertHasFiguresOf(stored.resolve("runs.csv"), reported);
         assertHasSummary(stored.resolve("summary.json"), reported);
         // up to 0.9.0 the hash of a policy covers classes of Earshot, so it cannot show that the policy is the same
+        boolean hasDoubtfulPolicy = !study.startsWith(RELEASES.resolve("0.10.0"))
+                && Files.readString(stored.resolve("experiment.txt")).contains("content of class:");
         assertThat(reported.at("/experiment/lacking").isMissingNode())
                 .as(reported.at("/experiment/lacking").toString())
-                .isEqualTo(!Files.readString(stored.resolve("experiment.txt")).contains("content of class:"));
+                .isEqualTo(!hasDoubtfulPolicy);
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -240,7 +246,7 @@ class OtherRuntimeTest {
                 assertThat(now.at(figure + "/estimate"))
                         .isEqualTo(cells.get(cell).at(figure + "/estimate"));
             }
-            if (summary.startsWith(RELEASES.resolve("0.9.0"))) {
+            if (RECENT.stream().map(RELEASES::resolve).anyMatch(summary::startsWith)) {
                 assertThat(((ObjectNode) now).properties()).containsAll(((ObjectNode) cells.get(cell)).properties());
             }
         }

@@ -201,7 +201,7 @@ class ArchiveTest {
     @Test
     void an_upgraded_project_gets_the_tested_versions_of_all_libraries() throws Exception {
         writeSettings();
-        Path released = Path.of("../../cli/src/test/resources/releases/0.9.0/project-pom.xml");
+        Path released = Path.of("../../cli/src/test/resources/releases/0.10.0/project-pom.xml");
         Files.writeString(
                 Files.createDirectory(work.resolve("made")).resolve("pom.xml"),
                 Files.readString(released)

@@ -1,0 +1,4 @@
+experiment: interrupted
+protocol: LastVoting
+loss: 0.2
+instances: 200
