@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.earshot</groupId>
   <artifactId>earshot</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
   <name>Earshot</name>
   <description>Distributed algorithms in the Heard-Of model: declared once in Java, run, simulated, explored and proved.</description>

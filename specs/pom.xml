@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot-parent</artifactId>
-    <version>0.10.0</version>
+    <version>0.11.0</version>
     <relativePath>../maven/parent</relativePath>
   </parent>
   <artifactId>earshot-specs</artifactId>

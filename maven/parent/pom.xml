@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot</artifactId>
-    <version>0.10.0</version>
+    <version>0.11.0</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>earshot-parent</artifactId>
