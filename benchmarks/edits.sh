@@ -20,7 +20,7 @@ jar_of() {
 
 # Compiles LeaderVote into a folder, after an edit.
 variant() {
-  sed "$2" "$root/docs/tutorial/tutorial/LeaderVote.java" >LeaderVote.java
+  sed "$2" "$root/docs/examples/tutorial/LeaderVote.java" >LeaderVote.java
   javac -g -cp "$(jar_of "${other:-$this}")" -d "$1" LeaderVote.java Test.java
   # verify would refuse the classes of another variant beside it
   rm LeaderVote.java

@@ -47,7 +47,7 @@ for row; do
     last-voting) pair LastVoting --n 4 ;;
     paxos) pair Paxos --n 4 ;;
     leader-vote)
-      javac -g -cp "$root/specs/target/classes" -d classes "$root/docs/tutorial/tutorial/LeaderVote.java"
+      javac -g -cp "$root/specs/target/classes" -d classes "$root/docs/examples/tutorial/LeaderVote.java"
       pair tutorial.LeaderVote --n 5 --classpath classes
       ;;
     nothing) pair LatticeAgreement --n 4 ;;

@@ -19,7 +19,7 @@ edits=(
   's/in.maxBy(Stamped::ts)/in.maxBy(s -> -s.ts())/'
 )
 for i in "${!edits[@]}"; do
-  sed "${edits[i]}" "$root/docs/tutorial/tutorial/LeaderVote.java" >LeaderVote.java
+  sed "${edits[i]}" "$root/docs/examples/tutorial/LeaderVote.java" >LeaderVote.java
   javac -g -cp "$root/specs/target/classes" -d "edit-$i" LeaderVote.java
 done
 # verify would refuse the classes of another edit beside it

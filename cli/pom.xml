@@ -61,7 +61,7 @@
       </resource>
       <!-- the algorithm of a new project -->
       <resource>
-        <directory>../docs/tutorial</directory>
+        <directory>../docs/examples</directory>
         <includes><include>tutorial/TwoThirdsVote.java</include></includes>
       </resource>
     </resources>

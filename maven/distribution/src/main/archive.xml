@@ -55,8 +55,8 @@
       <excludes>
         <exclude>**/target/**</exclude>
         <exclude>**/*.class</exclude>
-        <exclude>docs/tutorial/classes/**</exclude>
-        <exclude>docs/deployment/*/**/*</exclude>
+        <exclude>docs/examples/tutorial/classes/**</exclude>
+        <exclude>docs/examples/deployment/*/**/*</exclude>
       </excludes>
     </fileSet>
   </fileSets>

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * The scripts of docs/clusters, run by their shells. Their {@code earshot} prints its arguments, which are then executed
+ * The scripts of docs/examples/clusters, run by their shells. Their {@code earshot} prints its arguments, which are then executed
  * in this JVM: a JVM for each shard would take a minute.
  */
 class ClusterScriptsTest {
-    private static final Path DOCS = Repository.root().resolve("docs/clusters");
+    private static final Path DOCS = Repository.root().resolve("docs/examples/clusters");
     private static final String STUDY = "protocol: OneThirdRule\nloss: 0.1\nrepetitions: 20\n";
 
     @TempDir

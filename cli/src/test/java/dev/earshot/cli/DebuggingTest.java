@@ -23,7 +23,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** What the guide "Test and debug your algorithm" says of its example. */
 @Tag("medium")
 class DebuggingTest {
-    private static final Path GUIDE = Repository.root().resolve("docs/debugging");
+    private static final Path GUIDE = Repository.root().resolve("docs/examples/debugging");
     private static final String PRINT = "System.out.println(\"got \" + in);";
 
     @TempDir

@@ -327,7 +327,7 @@ class DeploymentTest {
 
     @Test
     void the_compose_file_fits_its_group() throws IOException {
-        Path docs = Repository.root().resolve("docs/deployment");
+        Path docs = Repository.root().resolve("docs/examples/deployment");
         GroupConfig group = GroupConfig.read(docs.resolve("compose.conf"));
         Map<String, Map<String, Map<String, List<String>>>> compose =
                 new Yaml().load(Files.readString(docs.resolve("compose.yaml")));

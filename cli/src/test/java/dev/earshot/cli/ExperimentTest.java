@@ -79,7 +79,7 @@ class ExperimentTest {
     @Tag("medium")
     @Test
     void every_experiment_that_comes_along_can_be_read() throws IOException {
-        try (Stream<Path> files = Files.list(Repository.root().resolve("docs/experiments"))) {
+        try (Stream<Path> files = Files.list(Repository.root().resolve("docs/examples/experiments"))) {
             assertThat(files.filter(file -> file.toString().endsWith(".yaml")))
                     .hasSizeGreaterThan(5)
                     .allSatisfy(file -> {

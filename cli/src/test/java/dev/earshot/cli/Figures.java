@@ -50,7 +50,7 @@ final class Figures {
     /** The settings that were run of the experiment, with whatever is set otherwise on the command line. */
     static List<JsonNode> cells(Path folder, String experiment, String... options) {
         String file = Repository.root()
-                .resolve("docs/experiments/" + experiment + ".yaml")
+                .resolve("docs/examples/experiments/" + experiment + ".yaml")
                 .toString();
         String[] command = Stream.concat(
                         Stream.of("experiment", file, "--format", "json", "--out", "out"), Stream.of(options))

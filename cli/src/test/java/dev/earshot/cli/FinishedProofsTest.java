@@ -84,7 +84,7 @@ class FinishedProofsTest {
 
     @Test
     void the_guide_starts_from_the_example_without_its_invariants() throws IOException {
-        String start = Files.readString(Repository.root().resolve("docs/proofs/Synod.java"));
+        String start = Files.readString(Repository.root().resolve("docs/examples/proofs/Synod.java"));
 
         assertThat(source("Synod"))
                 .startsWith(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in docs/experiments/known reproduce results that were derived without Earshot. */
+/** The examples in docs/examples/experiments/known reproduce results that were derived without Earshot. */
 @Tag("medium")
 class KnownResultsTest {
     @TempDir
@@ -25,7 +25,7 @@ class KnownResultsTest {
         Path classes = Javac.compiled(
                 folder,
                 "Election",
-                Files.readString(Repository.root().resolve("docs/experiments/known/Election.java")));
+                Files.readString(Repository.root().resolve("docs/examples/experiments/known/Election.java")));
         List<JsonNode> cells = Figures.cells(folder, "known/split-votes", "--classpath", classes.toString());
 
         assertDecides(cells.get(0), 1 - 0.052);

@@ -166,7 +166,7 @@ class LassoReplayTest {
 
     /** The lasso that explore finds for UniformVote, replayed with a piece of that class replaced. */
     private Ran replayedAfterEdit(String before, String after) throws IOException {
-        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/UniformVote.java"))
+        String source = Files.readString(Repository.root().resolve("docs/examples/tutorial/UniformVote.java"))
                 .replace("allDecided());", "allDecided()).times(2);");
         Path found = Javac.compiled(folder.resolve("found"), "tutorial.UniformVote", source);
         Ran explored = Ran.in(

@@ -88,7 +88,7 @@ class ManualExamplesTest {
     @Tag("medium")
     @Test
     void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
-        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/TwoThirdsVote.java"))
+        String source = Files.readString(Repository.root().resolve("docs/examples/tutorial/TwoThirdsVote.java"))
                 .replace(
                         "g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n())",
                         """

@@ -39,7 +39,7 @@ class ManualPicturesTest {
     @Tag("medium")
     @Test
     void the_step_of_the_tutorial_is_a_counterexample_to_induction(@TempDir Path folder) throws IOException {
-        Path source = Repository.root().resolve("docs/tutorial/tutorial/Window.java");
+        Path source = Repository.root().resolve("docs/examples/tutorial/Window.java");
         Path trace = PICTURES.resolve("window.itf.json");
 
         Ran ran = Ran.in(folder, "replay", trace.toString(), source.toString(), "--picture", "window.svg");

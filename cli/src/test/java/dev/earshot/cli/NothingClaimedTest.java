@@ -28,7 +28,7 @@ class NothingClaimedTest {
     @Tag("medium")
     @Test
     void a_forgotten_interface_is_pointed_at() throws IOException {
-        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/MajorityVote.java"));
+        String source = Files.readString(Repository.root().resolve("docs/examples/tutorial/MajorityVote.java"));
         Javac.compiled(
                 folder,
                 "tutorial.MajorityVote",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of docs/experiments/published agree with figures that owe nothing to Earshot, and with the manual. */
+/** The files of docs/examples/experiments/published agree with figures that owe nothing to Earshot, and with the manual. */
 @Tag("medium")
 class PublishedExperimentsTest {
     private static final double LAN_DELAY = 7.5;
@@ -114,7 +114,7 @@ class PublishedExperimentsTest {
     }
 
     private List<JsonNode> electionCells(String... options) throws IOException {
-        Path source = Repository.root().resolve("docs/experiments/published/RaftTerms.java");
+        Path source = Repository.root().resolve("docs/examples/experiments/published/RaftTerms.java");
         Path classes = Javac.compiled(folder, "RaftTerms", Files.readString(source));
         return Figures.cells(
                 folder,

@@ -24,7 +24,7 @@ class SequenceCommandsTest {
 
     /** Moves the nested part, with one phrase replaced, into a library of which only the jar is on the class path. */
     private void build(String phrase, String instead) throws IOException {
-        String source = Files.readString(Repository.root().resolve("docs/sequences/Auction.java"));
+        String source = Files.readString(Repository.root().resolve("docs/examples/sequences/Auction.java"));
         String part = source.substring(0, source.indexOf("// region")) + "public final class Bids"
                 + source.substring(source.indexOf(BIDS) + BIDS.length(), source.lastIndexOf('}'));
         assertThat(part).contains(phrase);

@@ -288,7 +288,7 @@ class StudyFolderTest {
     @Test
     void a_protocol_beside_the_study_keeps_the_spelling_on_which_its_seeds_depend() throws Exception {
         Files.copy(
-                Repository.root().resolve("docs/tutorial/tutorial/TwoThirdsVote.java"),
+                Repository.root().resolve("docs/examples/tutorial/TwoThirdsVote.java"),
                 work.resolve("my studies/TwoThirdsVote.java"));
         Files.writeString(
                 work.resolve("my studies/own.yaml"), "protocol: TwoThirdsVote.java\nloss: 0.1\nrepetitions: 2\n");

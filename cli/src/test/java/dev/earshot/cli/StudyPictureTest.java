@@ -17,7 +17,7 @@ class StudyPictureTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"pictures/study.yaml, study.svg", "experiments/learning/learning.yaml, learning.svg"})
+    @CsvSource({"pictures/study.yaml, study.svg", "examples/experiments/learning/learning.yaml, learning.svg"})
     void a_picture_is_the_main_plot_of_its_study(String file, String picture) throws IOException {
         Path study = Repository.root().resolve("docs").resolve(file);
         Ran ran = Ran.in(folder, "experiment", study.toString(), "--out", "out");

@@ -21,7 +21,7 @@ class SweepCommandTest {
     Path folder;
 
     private Ran fractions(String constraint, String... options) throws IOException {
-        String source = Files.readString(Path.of("../docs/tutorial/tutorial/Fractions.java"))
+        String source = Files.readString(Path.of("../docs/examples/tutorial/Fractions.java"))
                 .replace("p.adopt >= 2 * (12 - p.decide)", constraint);
         Path classes = Javac.compiled(folder, "tutorial.Fractions", source);
         return Ran.onToy(

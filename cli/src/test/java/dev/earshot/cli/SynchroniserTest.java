@@ -22,8 +22,8 @@ class SynchroniserTest {
     }
 
     private String linger(String wait) throws IOException {
-        String source =
-                Files.readString(Path.of("../docs/experiments/Linger.java")).replace("extra.toNanos()", wait);
+        String source = Files.readString(Path.of("../docs/examples/experiments/Linger.java"))
+                .replace("extra.toNanos()", wait);
         return " --classpath " + folder.relativize(Javac.compiled(folder, "Linger", source));
     }
 

@@ -164,7 +164,7 @@ class TranscriptTest {
     @Test
     void examples_are_copied_from_the_installed_manual_and_compiled_against_the_installed_jar() throws IOException {
         assertThat(fault(
-                        "$ cp -r ~/.local/share/doc/earshot/docs/tutorial/tutorial .",
+                        "$ cp -r ~/.local/share/doc/earshot/docs/examples/tutorial .",
                         "$ cd tutorial",
                         "$ javac -cp ~/.local/lib/earshot/earshot-cli.jar -d classes MajorityVote.java"))
                 .isEmpty();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** The algorithms of the tutorial, compiled as an operator would, whole or with a part replaced. */
 final class Tutorial {
-    private static final Path SOURCES = Repository.root().resolve("docs/tutorial/tutorial");
+    private static final Path SOURCES = Repository.root().resolve("docs/examples/tutorial");
 
     private Tutorial() {}
 

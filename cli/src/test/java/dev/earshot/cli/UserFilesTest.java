@@ -108,7 +108,7 @@ class UserFilesTest {
     @Test
     void a_counterexample_takes_another_name_than_a_file_of_the_user() throws IOException {
         String line = "sample MajorityVote.java --n 3 --out o";
-        Files.copy(Path.of("../docs/tutorial/tutorial/MajorityVote.java"), folder.resolve("MajorityVote.java"));
+        Files.copy(Path.of("../docs/examples/tutorial/MajorityVote.java"), folder.resolve("MajorityVote.java"));
         assertThat(run(line).exit()).isEqualTo(1);
         Path file = mine("o/" + names("o").get(0));
 

@@ -63,7 +63,7 @@ class WorkbenchPageTest {
 
     /** Saves the tutorial's UniformVote as an editor would, with each of these texts replaced by the next one. */
     private String uniformVote(String... edits) throws IOException {
-        String source = Files.readString(Repository.root().resolve("docs/tutorial/tutorial/UniformVote.java"));
+        String source = Files.readString(Repository.root().resolve("docs/examples/tutorial/UniformVote.java"));
         for (int i = 0; i < edits.length; i += 2) {
             assertThat(source).contains(edits[i]);
             source = source.replace(edits[i], edits[i + 1]);
@@ -133,7 +133,7 @@ class WorkbenchPageTest {
         Javac.compiled(
                 folder,
                 "tutorial.MajorityVote",
-                Files.readString(Repository.root().resolve("docs/tutorial/tutorial/MajorityVote.java"))
+                Files.readString(Repository.root().resolve("docs/examples/tutorial/MajorityVote.java"))
                         .replace("Integer", "String")
                         .replace("one decides", "<img src=x> decides"));
         try (ServedWorkbench served = shown("--classpath", "classes", "--no-verify")) {

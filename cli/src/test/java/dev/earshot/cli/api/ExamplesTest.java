@@ -93,7 +93,7 @@ class ExamplesTest {
     private static final List<String> COMPILED = Stream.of(
                     "cli/src/test/java/dev/earshot/cli/api/ExamplesTest.java",
                     "docs/examples/BallotVote.java",
-                    "docs/sequences/Auction.java")
+                    "docs/examples/sequences/Auction.java")
             .map(file -> compact(MainSourceFile.read(MainSourceFile.ROOT.resolve(file))))
             .toList();
 

@@ -91,7 +91,7 @@ class ModulesTest {
         List<String> javac = new ArrayList<>(List.of("-p", modules, "-cp", junit, "-d", classes.toString()));
         MainSourceFile.files(PROGRAM, ".java").forEach(file -> javac.add(file.toString()));
         javac.add(MainSourceFile.ROOT
-                .resolve("docs/tutorial/tutorial/TwoThirdsVote.java")
+                .resolve("docs/examples/tutorial/TwoThirdsVote.java")
                 .toString());
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         ToolProvider.getSystemJavaCompiler().run(null, said, said, javac.toArray(String[]::new));

@@ -155,7 +155,10 @@ class ArchiveTest {
     @Tag("medium")
     @Test
     void it_runs_an_experiment() throws Exception {
-        succeed(work, "earshot experiment '" + prefix + "/share/doc/earshot/docs/experiments/first.yaml' --out study");
+        succeed(
+                work,
+                "earshot experiment '" + prefix
+                        + "/share/doc/earshot/docs/examples/experiments/first.yaml' --out study");
 
         assertThat(work.resolve("study/runs.csv")).content().hasLineCount(241);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VerifyMojoTest {
-    private static final Path TUTORIAL = Path.of("../../docs/tutorial/tutorial");
+    private static final Path TUTORIAL = Path.of("../../docs/examples/tutorial");
 
     private static final String FAMILY = """
         import dev.earshot.specs.*;

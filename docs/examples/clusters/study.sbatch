@@ -1,5 +1,5 @@
 #!/bin/bash
-# One task for each of 16 shards of study.yaml; ../measure/clusters.md says how to submit and merge them.
+# One task for each of 16 shards of study.yaml; docs/measure/clusters.md says how to submit and merge them.
 #SBATCH --job-name=earshot-study
 #SBATCH --array=0-15
 #SBATCH --cpus-per-task=4

@@ -1,4 +1,4 @@
-# One pod for each of 16 shards of study.yaml; ../measure/clusters.md says what the volume holds.
+# One pod for each of 16 shards of study.yaml; docs/measure/clusters.md says what the volume holds.
 apiVersion: batch/v1
 kind: Job
 metadata:
