@@ -39,6 +39,10 @@ final class FileTransaction {
     }
 
     void write(String file, byte[] content) {
+        write(Path.of(file), content);
+    }
+
+    void write(Path file, byte[] content) {
         files.put(root.resolve(file), content);
     }
 

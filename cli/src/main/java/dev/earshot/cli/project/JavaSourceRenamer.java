@@ -12,12 +12,12 @@ import org.jspecify.annotations.NullMarked;
 /** The text of one of Earshot's source files, to be copied under another name. */
 @NullMarked
 record JavaSourceRenamer(String text) {
-    /** A comment (group 1), a literal, or an identifier (group 2). */
-    private static final Pattern TOKEN = Pattern.compile(
-            "(//[^\\n]*+|/\\*.*?\\*/)"
-                    + "|\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'"
-                    + "|([\\w$]++)",
-            Pattern.DOTALL);
+    /** A comment (group 1) or a literal, in a pattern whose dot matches line ends. */
+    static final String NO_CODE =
+            "(//[^\\n]*+|/\\*.*?\\*/)" + "|\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'";
+
+    /** That, or an identifier (group 2). */
+    private static final Pattern TOKEN = Pattern.compile(NO_CODE + "|([\\w$]++)", Pattern.DOTALL);
 
     /** A Javadoc link, whose target may be on the next line: the class (group 1), and the rest (group 2). */
     private static final Pattern LINK = Pattern.compile("\\{@link[\\s*]+(\\w+)([^}]*)}");

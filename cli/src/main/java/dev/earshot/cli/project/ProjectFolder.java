@@ -112,6 +112,7 @@ record ProjectFolder(Path root, Path shown) {
             case MAVEN -> new MavenAdvice(texts, shown.resolve("pom.xml")).text();
             case GRADLE -> GradleAdvice.of(texts);
         };
+        advice += removeCalls(files, texts, edited);
         if (tool == BuildTool.MAVEN && former.isEmpty()) {
             // the plugin loads Z3 in Maven's own JVM
             append(files, ".mvn/jvm.config", List.of("--enable-native-access=ALL-UNNAMED"), edited);
@@ -120,6 +121,27 @@ record ProjectFolder(Path root, Path shown) {
                 isForeign(WINDOWS_SCRIPT) ? List.of(HOME, SCRIPT) : List.of(HOME, SCRIPT, WINDOWS_SCRIPT);
         files.commit();
         return new Upgrade(former, written, edited, advice);
+    }
+
+    /** Takes the {@link RemovedCall} out of the sources, and returns the advice on those that still have it. */
+    private String removeCalls(FileTransaction files, ProjectTexts texts, List<String> edited) throws IOException {
+        StringBuilder advice = new StringBuilder();
+        for (Path file : texts.files(".*\\.java")) {
+            if (!RemovedCall.isIn(texts.of(file))) {
+                continue;
+            }
+            String source = text(file);
+            // writing a link would replace it by a file
+            String rest = Files.isSymbolicLink(root.resolve(file)) ? source : RemovedCall.removedFrom(source);
+            if (!rest.equals(source)) {
+                files.write(file, rest.getBytes(StandardCharsets.ISO_8859_1));
+                edited.add(file.toString());
+            }
+            if (RemovedCall.isIn(rest)) {
+                advice.append(RemovedCall.advice(file));
+            }
+        }
+        return advice.toString();
     }
 
     /** Whether the project has a file of its own in the place of a script. */
@@ -173,6 +195,10 @@ record ProjectFolder(Path root, Path shown) {
 
     /** One character for each byte, so that a file keeps its encoding; empty if there is no such file. */
     private String text(String file) throws IOException {
+        return text(Path.of(file));
+    }
+
+    private String text(Path file) throws IOException {
         Path path = root.resolve(file);
         if (!Files.isRegularFile(path)) {
             return "";

@@ -18,17 +18,28 @@ import org.jspecify.annotations.NullMarked;
 record ProjectTexts(Path root) {
     /** One character for each byte. */
     String of(String file) {
+        return of(Path.of(file));
+    }
+
+    String of(Path file) {
         return read(root.resolve(file));
     }
 
-    /** The texts of the files whose names match, in all modules. Hidden folders and Maven's output are left out. */
+    /** The texts of the {@linkplain #files files} whose names match. */
     Stream<String> named(String pattern) throws IOException {
+        return files(pattern).stream().map(this::of);
+    }
+
+    /** The paths from the root of the files whose names match, in all modules. Hidden folders and Maven's output are left out. */
+    List<Path> files(String pattern) throws IOException {
         Path start = root.toRealPath();
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(start, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                boolean isLeftOut = String.valueOf(folder.getFileName()).matches("\\..*|target|node_modules");
+                String name = String.valueOf(folder.getFileName());
+                boolean isLeftOut = name.matches("\\..*|node_modules")
+                        || (name.equals("target") && Files.exists(folder.resolveSibling("pom.xml")));
                 return isLeftOut && !folder.equals(start) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 
@@ -45,7 +56,7 @@ record ProjectTexts(Path root) {
                 return FileVisitResult.CONTINUE;
             }
         });
-        return files.stream().sorted().map(ProjectTexts::read);
+        return files.stream().sorted().map(start::relativize).toList();
     }
 
     private static String read(Path file) {

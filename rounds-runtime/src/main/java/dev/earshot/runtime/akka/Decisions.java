@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param <O> the results
  */
-public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValues.AsSet<O> {
+public final class Decisions<O> {
     private final long instance;
     private final Results results;
     private final Optional<RunRecord> record;
@@ -79,9 +79,8 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
      * compared by content and string form, not by the {@code equals} of an author's class.
      */
     @SuppressWarnings("unchecked")
-    @Override
-    public DecidedValues<O> values() {
-        DecidedValues<O> values = new DecidedValues<>();
+    public List<O> values() {
+        List<O> values = new ArrayList<>(1);
         for (int p = 0; p < results.n(); p++) {
             Object value = results.value(p);
             if (value != null && !holds(values, value)) {

@@ -55,15 +55,6 @@ public final class Algorithms {
         return new Algorithms(type, found, Map.of());
     }
 
-    /**
-     * States that a constructor without a proof fails its algorithm, as it does without this call.
-     *
-     * @since 0.7.0
-     */
-    public Algorithms requireProvedConstructors() {
-        return this;
-    }
-
     /** Names an algorithm that is broken on purpose. These claims must fail as expected; its others are not judged. */
     public Algorithms broken(Class<?> type, Expectation failure, Expectation... more) {
         List<Expectation> all =
