@@ -371,13 +371,13 @@ class LauncherTest {
     @Tag("medium")
     @ParameterizedTest
     @CsvSource({
-        "simulate X --runs 19999 --seed 60000, '', -XX:TieredStopAtLevel=1",
-        "simulate X --runs 20000, '', -XX:MaxInlineLevel=6",
-        "simulate --runs=1000000 X, '', -XX:MaxInlineLevel=6",
-        "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
+        "simulate X, '', -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=6",
+        "simulate --runs=1000000 X, '', -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=6",
+        "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=9",
         "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2",
-        "experiment --set n=5 --set instances=1000, '', -XX:TieredStopAtLevel=1",
-        "experiment --set n=5 --set=instances=50000, '', -XX:MaxInlineLevel=6",
+        "experiment --set n=5 --set instances=1000, '', -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=6",
+        "experiment --set n=5 --set=instances=50000, '', -XX:Tier4CompileThreshold=150000 -XX:MaxInlineLevel=6",
+        "experiment tune study.yaml, -XX:Tier4CompileThreshold=9, -XX:Tier4CompileThreshold=9",
         "log serve group.conf p0, '', -XX:MaxInlineLevel=6",
         "log local, '', -XX:MaxInlineLevel=6",
         "log serve group.conf p0, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
@@ -399,7 +399,7 @@ class LauncherTest {
                         " ",
                         launched.text()
                                 .lines()
-                                .filter(line -> line.matches(".*(Tiered|InlineLevel|FastThrow).*"))
+                                .filter(line -> line.matches(".*(Tiered|Tier4Compile|InlineLevel|FastThrow).*"))
                                 .toList()))
                 .isEqualTo(flag);
     }

@@ -18,6 +18,7 @@ final class LauncherFiles {
             "growing-generation.args",
             "inlining.args",
             "jdk23.args",
+            "late-compiler.args",
             "member.args",
             QUICK_COMPILER,
             "quick-inlining.args",

@@ -16,7 +16,7 @@ set "compiler=quick-compiler"
 set "inlining=inlining"
 for %%w in (GC AggressiveHeap @ OptionsFile XX:Flags) do call :unset_if_given %%w collector
 for %%w in (-Xm NewSize NewRatio HeapSize MaxRAM) do call :unset_if_given %%w young
-for %%w in (Tiered CompilationMode @ OptionsFile XX:Flags) do call :unset_if_given %%w compiler
+for %%w in (Tier CompilationMode @ OptionsFile XX:Flags) do call :unset_if_given %%w compiler
 call :unset_if_given Inline inlining
 set "debugged="
 if not "%given:jdwp=%"=="%given%" set "debugged=yes"
@@ -28,7 +28,7 @@ if defined young if "%command%"=="log" set "young=growing-generation"
 for %%c in (run sample node propose worker) do if "%command%"=="%%c" set "compiler="
 if "%command%"=="log" if not "%subcommand%"=="serve" if not "%subcommand%"=="local" set "compiler="
 if defined compiler if "%command%"=="log" set "compiler=%inlining%"
-if defined compiler if "%command%"=="simulate" set "compiler=%inlining%"
+for %%c in (experiment simulate) do if defined compiler if "%command%"=="%%c" set "compiler=%inlining% late-compiler"
 if defined compiler if "%command% %subcommand%"=="verify --all" set "compiler=%inlining% catalogue"
 if defined inlining if "%command% %compiler%"=="verify quick-compiler" set "compiler=quick-compiler quick-inlining"
 if defined inlining if "%command% %compiler%"=="thresholds quick-compiler" set "compiler=quick-compiler quick-inlining"

@@ -29,18 +29,7 @@ choose_options() {
     # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
     run | sample | node | propose | worker) compiler= ;;
     log) case $subcommand in serve | local) compiler=${compiler:+$inlining} ;; *) compiler= ;; esac ;;
-    experiment) ! is_long_study "$@" || compiler=${compiler:+$inlining} ;;
-    simulate)
-      previous=
-      for argument; do
-        case $previous=$argument in
-          *=--worst) compiler=${compiler:+$inlining} ;;
-          # from 20000 runs on
-          --runs=[2-9]???? | --runs=[1-9]?????* | *=--runs=[2-9]???? | *=--runs=[1-9]?????*) compiler=${compiler:+$inlining} ;;
-        esac
-        previous=$argument
-      done
-      ;;
+    experiment | simulate) compiler=${compiler:+$inlining late-compiler} ;;
     verify)
       for argument; do
         [ "$argument" != --all ] || compiler=${compiler:+$inlining catalogue}
@@ -53,44 +42,6 @@ choose_options() {
   options="$collector $young $compiler"
   case $command in node | log) options="$options member" ;; esac
   [ "$major" -lt 23 ] || options="$options jdk23"
-}
-
-# Whether the study on the command line "$@" repays the optimising compiler, as LastVoting among five does from about
-# 300,000 instances. This reads its file and its --set options roughly, since only the speed depends on the answer.
-is_long_study() {
-  previous=
-  for argument; do
-    case $argument in *.yaml | *.yml) [ ! -f "$argument" ] || { cat -- "$argument" && echo; } ;; esac
-  done 2>/dev/null | {
-    cat
-    for argument; do
-      case $previous=$argument in --set=* | *=--set=*) printf '%s\n' "${argument#--set=}" ;; esac
-      previous=$argument
-    done
-  } | awk -v tunes="$([ "${2:-}" != tune ] || echo 1)" '
-    function add(text,   copies, braces, parts, i, count) {
-      for (copies = 1; match(text, /[{][^}]*[}]/); text = substr(text, 1, RSTART - 1) substr(text, RSTART + RLENGTH))
-        copies *= split(substr(text, RSTART, RLENGTH), braces, ",")
-      gsub(/[(][^)]*[)]|[][ "]/, "", text)
-      count = split(text, parts, ",")
-      for (i = 1; i <= count; i++) {
-        values[key] += copies
-        sum[key] += key == "n" ? parts[i] * parts[i] : key == "duration" ? 100 * seconds(parts[i]) : parts[i]
-      }
-    }
-    function seconds(time) { return time * (time ~ /ms/ ? 0.001 : time ~ /m/ ? 60 : time ~ /h/ ? 3600 : 1) }
-    function total(name, otherwise) { return sum[name] > 0 ? sum[name] : otherwise }
-    { sub(/(^| )#.*|\r/, "") }
-    /^[a-z][a-z-]*[:=]/ {
-      key = $0; sub(/[:=].*/, "", key); values[key] = sum[key] = 0
-      add(substr($0, length(key) + 2))
-    }
-    /^ *- / { add(substr($0, index($0, "-") + 1)) }
-    END {
-      work = total("n", 9) * total("instances", total("duration", 1)) * total("repetitions", 20) * (tunes ? 10 : 1)
-      for (key in values) if (values[key] > 1 && key !~ /^(n|instances|duration|question|sources)$/) work *= values[key]
-      exit work < 8000000
-    }' 2>/dev/null
 }
 
 # A default is left out where the user has chosen: Java refuses two collectors, and lets its command line win over
@@ -110,7 +61,7 @@ yield_to_user() {
       # a heap that may be too small for that young generation
       -Xm[sx]*[0-9][0-9][0-9][0-9][mM] | -Xm[sx][2-9][0-9][0-9][mM] | -Xm[sx]*[gG]) ;;
       -Xm[snx]* | -XX:*NewSize=* | -XX:NewRatio=* | -XX:*HeapSize=* | -XX:MaxRAM*) young= ;;
-      -XX:*Tiered* | -XX:CompilationMode=*) compiler= ;;
+      -XX:*Tier* | -XX:CompilationMode=*) compiler= ;;
       -XX:*Inline*) inlining= ;;
       -XX:*Pages*) pages= ;;
       -agentlib:jdwp* | -Xrunjdwp*) debugged=yes ;;

@@ -100,7 +100,7 @@ class ProjectScriptTest {
                     assertThat(windows).containsPattern("(?m)^(?!rem).*[=( ]" + name.replace(".args", "") + "[\" ]");
                 });
         assertThat(Pattern.compile("for %%c in \\((.*?)\\)").matcher(windows).results())
-                .hasSize(2)
+                .hasSize(3)
                 .allSatisfy(commands -> assertThat(shared.resolve("start.sh"))
                         .content()
                         .containsPattern("[^|] " + commands.group(1).replace(" ", " \\| ") + "\\)"));
