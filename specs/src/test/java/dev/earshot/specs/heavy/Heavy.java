@@ -39,7 +39,8 @@ final class Heavy {
         for (String module : System.getProperty("heavy.modules").split(",", -1)) {
             all.addAll(parts(module, checkout));
         }
-        Run run = new Run(checkout, new Passes(Path.of(".ci", "heavy-passes.tsv"), all), FOLDER, options, System.out);
+        Passes passes = new Passes(Path.of(System.getProperty("heavy.passes")), Path.of(".ci", "heavy-times.tsv"));
+        Run run = new Run(checkout, passes, FOLDER, options, System.out);
         started = run;
         List<HeavyPart> selected = options.select(all);
         List<HeavyPart> due = run.due(selected);
@@ -49,6 +50,9 @@ final class Heavy {
                 checkout.copy(part.inputs(), copy);
                 return jvm(part.module(), copy);
             });
+        }
+        if (options.writesTimes) {
+            passes.writeTimes(all);
         }
         run.summarise(selected);
         return run.exitCode(due);

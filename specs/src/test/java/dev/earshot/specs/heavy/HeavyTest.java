@@ -59,11 +59,15 @@ class HeavyTest {
                 .directory(folder.toFile());
     }
 
-    private Run run(List<HeavyPart> all, String... options) throws IOException {
+    private Passes passes() throws IOException {
+        return new Passes(folder.resolve("passes"), folder.resolve("times"));
+    }
+
+    private Run run(String... options) throws IOException {
         printed.reset();
         return new Run(
                 new SampleClone(folder).with("m/input").checkout(""),
-                new Passes(folder.resolve("passes"), all),
+                passes(),
                 folder.resolve("target"),
                 new Options(options),
                 new PrintStream(printed, true, UTF_8));
@@ -74,7 +78,7 @@ class HeavyTest {
     }
 
     private int execute(List<HeavyPart> parts, String... options) throws Exception {
-        Run run = run(parts, options);
+        Run run = run(options);
         List<HeavyPart> due = run.due(parts);
         run.execute(due, part -> jvm());
         run.summarise(parts);
@@ -82,7 +86,7 @@ class HeavyTest {
     }
 
     private int status(String... names) throws IOException {
-        Run run = run(named(names), "--status");
+        Run run = run("--status");
         return run.exitCode(run.due(named(names)));
     }
 
@@ -112,7 +116,7 @@ class HeavyTest {
     void only_a_whole_pass_on_unchanged_inputs_is_recorded_and_each_repetition_is_a_part() throws Exception {
         assertThat(execute("skips_one", "repeats", "edits_its_input")).isEqualTo(1);
 
-        assertThat(folder.resolve("passes")).content().matches("m/Samples#repeats#2\tk\t\\d+\n");
+        assertThat(folder.resolve("passes/k").toFile().list()).containsExactly("m%2FSamples%23repeats%232");
         assertThat(printed.toString(UTF_8))
                 .contains("not recorded, since m/input has changed during the run", "failed=1 skipped=1");
     }
@@ -120,17 +124,23 @@ class HeavyTest {
     @Tag("slow")
     @Test
     void a_failure_revokes_a_pass_with_the_same_inputs() throws Exception {
-        Path passes = Files.writeString(folder.resolve("passes"), "m/Samples#exits\tk\t7\n");
+        HeavyPart part = parts("exits").get(0);
+        passes().add(part, 7);
+        assertThat(passes().holdsFor(part)).isTrue();
 
         assertThat(execute(parts("exits"), "--again")).isEqualTo(1);
 
-        assertThat(passes).hasContent("m/Samples#exits\t-\t7");
+        assertThat(passes().holdsFor(part)).isFalse();
     }
 
     @Tag("medium")
     @Test
-    void the_status_is_0_only_if_each_part_has_a_line_with_its_key() throws IOException {
-        Files.writeString(folder.resolve("passes"), "m/T#a\tk\t1\r\nm/T#a\told\t1\nm/T#stale\told\t1\nm/T#torn\tk");
+    void the_status_is_0_only_if_each_part_has_a_pass_with_its_key() throws IOException {
+        passes().add(named("a").get(0), 1);
+        passes().add(new HeavyPart("T#a", "", INPUTS, "old"), 1);
+        passes().add(new HeavyPart("T#stale", "", INPUTS, "old"), 1);
+        Files.createFile(folder.resolve("passes/k/m%2FT%23torn"));
+        Files.writeString(folder.resolve("times"), "m/T#new\t1\n");
 
         assertThat(status("a")).isZero();
         assertThat(List.of(status("a", "stale"), status("a", "torn"), status("a", "new")))
@@ -138,12 +148,16 @@ class HeavyTest {
     }
 
     @Test
-    void a_pass_replaces_the_lines_of_its_part_and_those_of_deleted_parts_go() throws IOException {
-        Path file = Files.writeString(folder.resolve("passes"), "m/T#b\told\t30\nm/T#a\told\t5\nm/T#deleted\tk\t9\n");
+    void a_pass_replaces_the_time_of_its_part_on_request_and_those_of_deleted_parts_go() throws IOException {
+        String before = "m/T#b\t30\r\nm/T#a\t5\nm/T#deleted\t9\n";
+        Path times = Files.writeString(folder.resolve("times"), before);
 
-        new Passes(file, named("a", "b")).add(named("a").get(0), 100);
+        passes().add(named("a").get(0), 100);
+        assertThat(times).hasContent(before);
+        assertThat(named("a", "b", "new")).map(passes()::seconds).containsExactly(100L, 30L, 120L);
 
-        assertThat(file).hasContent("m/T#a\tk\t100\nm/T#b\told\t30");
+        passes().writeTimes(named("b", "a", "new"));
+        assertThat(times).hasContent("m/T#a\t100\nm/T#b\t30");
     }
 
     @Test

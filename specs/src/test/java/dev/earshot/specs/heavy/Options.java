@@ -10,6 +10,7 @@ final class Options {
     final List<String> selectors = new ArrayList<>();
     boolean status;
     boolean again;
+    boolean writesTimes;
     int workers = 2;
     int slice = 0;
     int slices = 1;
@@ -22,6 +23,7 @@ final class Options {
             switch (word) {
                 case "--status" -> status = true;
                 case "--again" -> again = true;
+                case "--times" -> writesTimes = true;
                 case "--workers" -> workers = positive(word, rest.hasNext() ? rest.next() : "");
                 case "--limit" -> limit = Duration.ofMinutes(positive(word, rest.hasNext() ? rest.next() : ""));
                 case "--slice" -> slice(rest.hasNext() ? rest.next() : "");

@@ -45,7 +45,7 @@ class PassKeysTest {
 
     private void passAll(Checkout checkout) throws IOException {
         List<HeavyPart> parts = parts(checkout);
-        Passes passes = new Passes(folder.resolve("passes"), parts);
+        Passes passes = new Passes(folder.resolve("passes"), folder.resolve("times"));
         for (HeavyPart part : parts) {
             passes.add(part, 1);
         }
@@ -53,7 +53,7 @@ class PassKeysTest {
 
     private String stale(Checkout checkout) throws IOException {
         List<HeavyPart> parts = parts(checkout);
-        Passes passes = new Passes(folder.resolve("passes"), parts);
+        Passes passes = new Passes(folder.resolve("passes"), folder.resolve("times"));
         return parts.stream()
                 .filter(part -> !passes.holdsFor(part))
                 .map(HeavyPart::test)
@@ -84,7 +84,7 @@ class PassKeysTest {
         "CHANGELOG.md, ''",
         "verifier/src/test/java/ProverTest.java, ''",
         "protocols/target/log, ''",
-        ".ci/heavy-passes.tsv, ''"
+        ".ci/heavy-times.tsv, ''"
     })
     void an_edit_voids_the_passes_of_the_parts_that_can_read_the_file(String file, String voided) throws IOException {
         SampleClone clone = clone("a", file);

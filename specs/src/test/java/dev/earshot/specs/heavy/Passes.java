@@ -1,83 +1,85 @@
 package dev.earshot.specs.heavy;
 
-import static java.util.stream.Collectors.toSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * The file with the latest pass of each part. A line has the part, its key and its seconds.
+ * The passes of heavy parts, and how long each part takes.
  *
- * <p>Any line with a part's present key is a pass, so the files of several machines can be concatenated. A line of another
- * form, such as a torn one, counts for nothing.
+ * <p>A pass is a file with its seconds, named after the part, in a folder that is named after the key. So clones with
+ * different sources share the passes without disturbing each other, and those of several machines are joined by copying.
+ * A file of another form, such as an empty one, counts for nothing.
  */
 final class Passes {
     /** What a method should take at most. */
     private static final long UNMEASURED_SECONDS = 120;
 
-    private record Pass(String part, String key, long seconds) {
-        String line() {
-            return part + "\t" + key + "\t" + seconds;
-        }
-    }
+    private final Path folder;
+    private final Path timesFile;
+    private final Map<String, Long> times = new HashMap<>();
 
-    private final Path file;
-    private final Set<String> existing;
-    private final List<Pass> passes = new ArrayList<>();
-
-    /** @param all the parts that exist; the lines of others are dropped */
-    Passes(Path file, List<HeavyPart> all) throws IOException {
-        this.file = file;
-        this.existing = all.stream().map(HeavyPart::name).collect(toSet());
-        read();
-    }
-
-    synchronized boolean holdsFor(HeavyPart part) {
-        return of(part).anyMatch(pass -> pass.key().equals(part.key()));
-    }
-
-    /** How long the part took when it last passed, with any inputs. */
-    synchronized long seconds(HeavyPart part) {
-        return of(part).mapToLong(Pass::seconds).max().orElse(UNMEASURED_SECONDS);
-    }
-
-    synchronized void add(HeavyPart part, long seconds) throws IOException {
-        read();
-        passes.removeIf(pass -> pass.part().equals(part.name()));
-        passes.add(new Pass(part.name(), part.key(), Math.max(1, seconds)));
-        write();
-    }
-
-    /** A failure outweighs an earlier pass with the same inputs. The duration stays. */
-    synchronized void revoke(HeavyPart part) throws IOException {
-        if (holdsFor(part)) {
-            add(new HeavyPart(part.test(), part.id(), part.inputs(), "-"), seconds(part));
-        }
-    }
-
-    private Stream<Pass> of(HeavyPart part) {
-        String name = part.name();
-        return passes.stream().filter(pass -> pass.part().equals(name));
-    }
-
-    private void read() throws IOException {
-        passes.clear();
-        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+    /** @param timesFile has a line for each part, with its seconds; only estimates depend on it */
+    Passes(Path folder, Path timesFile) throws IOException {
+        this.folder = folder;
+        this.timesFile = timesFile;
+        for (String line : Files.exists(timesFile) ? Files.readAllLines(timesFile) : List.<String>of()) {
             String[] cells = line.split("\t", -1);
-            if (cells.length == 3 && existing.contains(cells[0]) && cells[2].matches("\\d{1,9}")) {
-                passes.add(new Pass(cells[0], cells[1], Long.parseLong(cells[2])));
-            }
+            parsed(cells[cells.length - 1]).ifPresent(seconds -> times.put(cells[0], seconds));
         }
     }
 
-    private void write() throws IOException {
-        List<String> lines = passes.stream().map(Pass::line).sorted().distinct().toList();
-        Files.move(Files.write(Path.of(file + ".new"), lines), file, StandardCopyOption.ATOMIC_MOVE);
+    boolean holdsFor(HeavyPart part) {
+        return passed(part).isPresent();
+    }
+
+    /** How long the part took with its present inputs, or else what the file of times says. */
+    long seconds(HeavyPart part) {
+        return measured(part).orElse(UNMEASURED_SECONDS);
+    }
+
+    void add(HeavyPart part, long seconds) throws IOException {
+        Files.createDirectories(file(part).getParent());
+        Files.writeString(file(part), Math.max(1, seconds) + "\n");
+    }
+
+    /** A failure outweighs an earlier pass with the same inputs. */
+    void revoke(HeavyPart part) throws IOException {
+        Files.deleteIfExists(file(part));
+    }
+
+    /** Rewrites the file of times, so that it has these parts and no others. */
+    void writeTimes(List<HeavyPart> all) throws IOException {
+        List<String> lines = new ArrayList<>();
+        all.forEach(part -> measured(part).ifPresent(seconds -> lines.add(part.name() + "\t" + seconds)));
+        Files.write(timesFile, lines.stream().sorted().toList());
+    }
+
+    private Optional<Long> measured(HeavyPart part) {
+        return passed(part).or(() -> Optional.ofNullable(times.get(part.name())));
+    }
+
+    private Optional<Long> passed(HeavyPart part) {
+        try {
+            return parsed(Files.readString(file(part)).strip());
+        } catch (IOException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Long> parsed(String seconds) {
+        return Optional.of(seconds).filter(it -> it.matches("\\d{1,9}")).map(Long::parseLong);
+    }
+
+    private Path file(HeavyPart part) {
+        return folder.resolve(part.key()).resolve(URLEncoder.encode(part.name(), UTF_8));
     }
 }
