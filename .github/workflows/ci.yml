@@ -23,30 +23,62 @@ env:
   LANG: C.UTF-8
 
 jobs:
-  checks:
-    name: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'change' || 'release' }}
+  # The parts of .ci/run, side by side.
+  change:
+    name: ${{ matrix.run }}
+    strategy:
+      fail-fast: false
+      matrix:
+        run:
+          - .ci/run format
+          - .ci/run build --slice 0/4
+          - .ci/run build --slice 1/4
+          - .ci/run build --slice 2/4
+          - .ci/run build --slice 3/4
+          - .ci/run catalogue
     runs-on: ubuntu-24.04
     # As root on Debian, the scripts install the programs that they need. Init reaps the processes that tests kill.
-    container:
+    container: &container
       image: node:22-bookworm
       options: --init --shm-size 1g
-    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 60 || 360 }}
-    steps:
+    timeout-minutes: 30
+    steps: &steps
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the previous release is built from the history
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - if: github.event_name == 'push' || github.event_name == 'pull_request'
-        run: .ci/run
-      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: .ci/release --again --workers 4
+      - run: ${{ matrix.run }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs
+          name: logs-${{ github.job }}-${{ strategy.job-index }}
           if-no-files-found: ignore
           path: |
             */target/surefire-reports
             maven/*/target/surefire-reports
             target/heavy
+
+  # The rest of .ci/release.
+  night:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    name: ${{ matrix.run }}
+    strategy:
+      fail-fast: false
+      matrix:
+        run:
+          - .ci/run lint transcripts
+          - .ci/run neighbours adoption manual jdk
+          - .ci/run slow
+          - .ci/run tools && .ci/heavy --workers 4 --slice 0/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 1/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 2/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 3/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 4/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 5/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 6/8
+          - .ci/run tools && .ci/heavy --workers 4 --slice 7/8
+    runs-on: ubuntu-24.04
+    container: *container
+    timeout-minutes: 120
+    steps: *steps

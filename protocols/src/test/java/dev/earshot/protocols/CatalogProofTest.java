@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.verifier.Report;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -16,15 +19,28 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link SynchronousOrByzantineProofTest} prove the whole catalogue.
  */
 class CatalogProofTest {
+    private static final List<String> FIRST = List.of("LastVoting", "OneThirdRule");
     private static final Map<Entry, Report> REPORTS = new HashMap<>();
 
     private static Report verified(Entry entry) {
         return REPORTS.computeIfAbsent(entry, it -> CatalogProofs.verified(it, 0));
     }
 
+    static Stream<Entry> others() {
+        return CatalogProofs.central().stream().filter(entry -> !FIRST.contains(entry.name()));
+    }
+
+    /** {@code .ci/run changed} runs this method after any change. */
     @Tag("medium")
     @ParameterizedTest
-    @MethodSource("dev.earshot.protocols.CatalogProofs#central")
+    @FieldSource("FIRST")
+    void last_voting_and_one_third_rule_are_proved_for_every_n(String name) {
+        every_claim_is_proved_for_every_n(Catalog.find(name).orElseThrow());
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @MethodSource("others")
     void every_claim_is_proved_for_every_n(Entry entry) {
         CatalogProofs.assertProved(entry, 0, verified(entry));
     }

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,14 +29,16 @@ class StagesTest {
             given=$given${EARSHOT_PREVIOUS_JAR:+after $EARSHOT_PREVIOUS_JAR }
             [ "${0##*/}" = mvn ] || given=
             call=$(echo "$given${0##*/}" "$@" | sed 's/ -Pmedium .* package$/ on a newer JDK/')
-            [ "$1" != --commit ] || exec echo HEAD
+            [ "$1" != --commit ] || exec echo release
             echo "$call" >>"$HOME/calls"
             [ "$call" != previous-release ] || echo previous.jar
             eval "$HOOK"
             """;
 
-    private static final String FORMAT = "mvn -B spotless:check -Dformat.since=HEAD";
-    private static final String BUILD = "medium since HEAD after previous.jar mvn -B verify";
+    private static final String MODULES = "<module>a</module>\n<module>b</module>\n<module>maven/a</module>\n";
+    private static final String PROOFS = "CatalogProofTest#last_voting_and_one_third_rule_are_proved_for_every_n";
+    private static final String FORMAT = "mvn -B spotless:check -Dformat.since=release";
+    private static final String BUILD = "medium since release after previous.jar mvn -B verify";
     private static final String PACKAGE = "mvn -B -q -Parchive -DskipTests package";
     private static final String CATALOGUE =
             "mvn -B -Pheavy -Dgroups=catalogue & !heavy -pl protocols,replicated-log -am verify";
@@ -49,7 +53,7 @@ class StagesTest {
             List.of(FORMAT, "lint-scripts", "previous-release"),
             List.of("previous-release", BUILD),
             List.of(CATALOGUE),
-            List.of(LINT),
+            List.of(FORMAT, LINT),
             List.of(TRANSCRIPTS),
             List.of("neighbours", "builds surefire_2_22 surefire_3_5", "manual", JDK),
             List.of("previous-release", SLOW));
@@ -83,9 +87,17 @@ class StagesTest {
             Files.copy(Path.of("..", script), clone.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
         Files.writeString(clone.resolve(".gitignore"), "target/\n");
-        Files.writeString(clone.resolve("pom.xml"), "spotless-maven-plugin\n1.0\n</java>\n");
-        shell("git init && git config user.name test && git config user.email test@example.org");
-        shell("git add . && git commit -m first");
+        Files.writeString(clone.resolve("pom.xml"), MODULES + "spotless-maven-plugin\n1.0\n</java>\n");
+        for (String test : List.of(
+                "a/src/test/java/a/ATest",
+                "b/src/test/java/b/BTest",
+                "b/src/test/java/b/in/TestB",
+                "b/src/test/java/b/Toy",
+                "maven/a/src/test/java/m/MTest")) {
+            shell("mkdir -p $(dirname %1$s) && touch %1$s.java".formatted(test));
+        }
+        shell("git init -b main && git config user.name test && git config user.email test@example.org");
+        shell("git add . && git commit -m first && git tag release");
     }
 
     @Test
@@ -143,6 +155,129 @@ class StagesTest {
     }
 
     @Test
+    void changed_tests_the_modules_that_differ_from_the_merge_base_and_proves_two_algorithms() throws Exception {
+        shell("git switch -c topic && git switch main && touch a/later && git add . && git commit -m later");
+        shell("git switch topic && touch CHANGELOG.md");
+        assertChanged("protocols", PROOFS);
+
+        shell("touch b/second && git add . && git commit -m second");
+        assertChanged("protocols,b", "b/BTest.java", "b/in/TestB.java", PROOFS);
+
+        shell("touch maven/a/untracked");
+        assertChanged("protocols,b,maven/a", "b/BTest.java", "b/in/TestB.java", "m/MTest.java", PROOFS);
+        assertThat(ci("changed", "--base", "HEAD").calls())
+                .singleElement()
+                .asString()
+                .contains(" protocols,maven/a ");
+
+        shell("echo other >>pom.xml");
+        assertChanged(
+                "protocols,a,b,maven/a", "a/ATest.java", "b/BTest.java", "b/in/TestB.java", "m/MTest.java", PROOFS);
+
+        environment.put("HOOK", "false");
+        assertThat(ci("changed").exit()).isEqualTo(1);
+    }
+
+    private void assertChanged(String modules, String... tests) throws Exception {
+        Ran ran = ci("changed");
+
+        assertThat(ran.exit()).as(ran.printed()).isZero();
+        assertThat(ran.calls())
+                .singleElement()
+                .asString()
+                .contains(" mvn -B -Pmedium -Darchive.phase=none -Dsurefire.includesFile=")
+                .endsWith(" -pl " + modules + " -am verify");
+        assertThat(Files.readAllLines(clone.resolve("target/tests.txt"))).containsExactly(tests);
+    }
+
+    @Test
+    void the_proofs_that_changed_names_exist() {
+        assertThat(Path.of("../protocols/src/test/java/dev/earshot/protocols/CatalogProofTest.java"))
+                .content()
+                .contains("void " + PROOFS.substring(PROOFS.indexOf('#') + 1) + "(");
+    }
+
+    @Test
+    void a_branch_is_linted_since_its_merge_base_and_main_since_the_release_if_that_fits() throws Exception {
+        shell("touch a/src/test/java/a/Second.java && git add . && git commit -m second && git tag second");
+        assertLintedSince("release");
+
+        shell("git switch -c topic && touch a/src/test/java/a/Third.java && git add . && git commit -m third");
+        assertLintedSince(commit("second"));
+
+        shell("git switch main && for i in $(seq 600); do echo $i >b/src/test/java/b/M$i.java; done");
+        shell("git add . && git commit -m many");
+        assertLintedSince(commit("second"));
+
+        shell(
+                "for i in $(seq 601); do echo more >>b/src/test/java/b/M$i.java; done && git add . && git commit -m more");
+        assertLintedSince(commit("HEAD^"));
+        assertThat(ci("build", "--base", "second").calls()).contains(BUILD.replace("release", commit("second")));
+    }
+
+    @Test
+    void on_main_all_that_is_not_pushed_is_linted_even_if_it_does_not_fit() throws Exception {
+        shell("git update-ref refs/remotes/origin/main HEAD");
+        shell("for i in $(seq 601); do echo $i >b/src/test/java/b/M$i.java; done && git add . && git commit -m many");
+        shell("git commit --allow-empty -m last");
+
+        assertLintedSince("release");
+    }
+
+    private String commit(String name) throws Exception {
+        return run(List.of("git", "rev-parse", name)).printed().strip();
+    }
+
+    private void assertLintedSince(String commit) throws Exception {
+        assertThat(ci("format", "build").calls())
+                .contains(FORMAT.replace("release", commit), BUILD.replace("release", commit));
+    }
+
+    @Test
+    void the_slices_of_the_build_have_each_test_class_once() throws Exception {
+        List<String> tests = new ArrayList<>();
+        for (String slice : List.of("0/3", "1/3", "2/3")) {
+            assertThat(ci("build", "--slice", slice).calls()).last().asString().contains("includesFile=");
+            tests.addAll(Files.readAllLines(clone.resolve("target/tests.txt")));
+        }
+
+        assertThat(tests).containsExactlyInAnyOrder("a/ATest.java", "b/BTest.java", "b/in/TestB.java", "m/MTest.java");
+        assertThat(ci("build", "--slice", "3/3"))
+                .isEqualTo(new Ran(3, "error: --slice is '3/3'; write i/k with 0 <= i < k < 100\n", List.of()));
+        assertThat(ci("--base", "nowhere"))
+                .isEqualTo(new Ran(
+                        3, "error: --base is 'nowhere'; name a branch or a commit of this history\n", List.of()));
+    }
+
+    /** The stage build makes the previous release itself. */
+    @Test
+    void the_jobs_of_the_workflow_have_every_stage_and_every_slice() throws Exception {
+        String workflow = Files.readString(Path.of("../.github/workflows/ci.yml"));
+        List<String> stages = ci("--list")
+                .printed()
+                .lines()
+                .filter(line -> line.contains("  "))
+                .map(line -> line.split(" ")[0])
+                .toList();
+
+        assertThat(stages)
+                .filteredOn(stage -> !workflow.matches("(?s).*- \\.ci/run[a-z ]* " + stage + "\\s.*"))
+                .containsExactly("changed", "previous");
+        for (String command : List.of("run build", "heavy --workers 4")) {
+            List<String> slices = Pattern.compile(command + " --slice (\\S+)")
+                    .matcher(workflow)
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+            assertThat(slices)
+                    .isNotEmpty()
+                    .isEqualTo(IntStream.range(0, slices.size())
+                            .mapToObj(i -> i + "/" + slices.size())
+                            .toList());
+        }
+    }
+
+    @Test
     void a_release_runs_all_stages_and_then_the_heavy_tests_whose_exit_code_it_takes() throws Exception {
         environment.put("HOOK", "case $call in heavy*) exit 2 ;; esac");
 
@@ -179,6 +314,10 @@ class StagesTest {
         assertThat(help.printed()).startsWith("Usage: .ci/run ");
         assertThat(list.printed().lines().map(line -> line.split("  ")[0]))
                 .containsExactly(
+                        "On request:",
+                        "changed",
+                        "tools",
+                        "",
                         "For each change:",
                         "format",
                         "previous",
@@ -198,7 +337,7 @@ class StagesTest {
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
-                        "error: 'biuld' is neither an option nor a stage; the stages are format, previous, build,"
+                        "error: 'biuld' is neither an option nor a stage; the stages are changed, tools, format, previous, build,"
                                 + " catalogue, lint, transcripts, neighbours, adoption, manual, jdk, slow\n",
                         List.of()));
     }
