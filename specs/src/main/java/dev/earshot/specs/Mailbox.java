@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -67,10 +68,10 @@ public final class Mailbox<M> implements Iterable<M> {
     }
 
     /** A mailbox with the process's own copy of each message. */
-    Mailbox<M> copied(ProcessHost.Boundary boundary, Object process) {
+    Mailbox<M> copied(UnaryOperator<Object> copy) {
         Mailbox<M> own = new Mailbox<>(whole);
         own.receiver = receiver;
-        Arrays.setAll(own.bySender, q -> boundary.copy(bySender[q], process));
+        Arrays.setAll(own.bySender, q -> copy.apply(bySender[q]));
         own.size = size;
         return own;
     }

@@ -23,7 +23,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     final SequenceDriver joint;
 
     private int index;
-    /** Null if all values of the algorithm are immutable. */
+    /** Null if the shapes of all its values are fixed. */
     Boundary boundary;
 
     @SuppressWarnings("unchecked")
@@ -109,7 +109,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
                 it.init(input);
             } else {
                 boundary.settle(it);
-                it.init(boundary.copy(input, it));
+                it.init(boundary.copyOfInput(input, it));
                 boundary.settle(it);
             }
         } finally {
@@ -145,7 +145,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             return;
         }
         Round<Object> round = rounds[index];
-        if (boundary != null) {
+        if (copiesMessages()) {
             sendCopies(round, out);
             return;
         }
@@ -158,21 +158,29 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private boolean copiesMessages() {
+        return boundary != null && boundary.copiesMessages(index);
+    }
+
+    private Object copy(Object message) {
+        return boundary.copyOfMessage(index, message, process);
+    }
+
     private void sendCopies(Round<Object> round, Outbox<Object> out) {
         round.send(new Outbox<>() {
             @Override
             public void broadcast(Object message) {
-                out.broadcast(boundary.copy(message, process));
+                out.broadcast(copy(message));
             }
 
             @Override
             public void send(Pid to, Object message) {
-                out.send(to, boundary.copy(message, process));
+                out.send(to, copy(message));
             }
 
             @Override
             public void sendEach(Term<Pid, Object> message) {
-                out.sendEach(q -> boundary.copy(message.of(q), process));
+                out.sendEach(q -> copy(message.of(q)));
             }
         });
     }
@@ -184,8 +192,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
         Round<Object> round = rounds[index];
         // Earshot's own only count, and need no copies
-        if (boundary != null && Awaiting.of(round.getClass()) == Awaiting.UNKNOWN) {
-            return round.enough(in.copied(boundary, process));
+        if (copiesMessages() && Awaiting.of(round.getClass()) == Awaiting.UNKNOWN) {
+            return round.enough(in.copied(this::copy));
         }
         return switch (index) {
             case 0 -> round.enough(in);
@@ -213,7 +221,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             if (joint != null) {
                 joint.update(in);
             } else if (boundary != null) {
-                round.update(in.copied(boundary, it));
+                round.update(copiesMessages() ? in.copied(this::copy) : in);
                 boundary.settle(it);
             } else {
                 switch (index) {
@@ -265,7 +273,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     public Optional<?> output() {
         Optional<?> output = Objects.requireNonNull(
                 process.output(), "output() returns null; return Optional.empty() for no output");
-        return boundary == null ? output : (Optional<?>) boundary.copy(output, process);
+        return boundary == null ? output : output.map(value -> boundary.copyOfOutput(value, process));
     }
 
     /**
@@ -275,8 +283,17 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
      */
     @Internal
     public interface Boundary {
-        /** A copy of a value that enters or leaves the process. */
-        Object copy(Object value, Object process);
+        /** Whether the messages of the round with this place can change. */
+        boolean copiesMessages(int place);
+
+        /** A copy of a message that the process sends or receives. */
+        Object copyOfMessage(int place, Object message, Object process);
+
+        /** A copy of its input. */
+        Object copyOfInput(Object input, Object process);
+
+        /** A copy of its output. */
+        Object copyOfOutput(Object output, Object process);
 
         /** Makes the state of the process what it would be after being stored and restored. */
         void settle(Object process);

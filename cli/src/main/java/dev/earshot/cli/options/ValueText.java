@@ -4,7 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ValueText {
-    private static final int DEEPEST = 256;
     private static final Pattern WORD = Pattern.compile("[^\\s,=\\[\\]{}\"]+");
 
     /** Null in place of an {@code Optional}, where {@code -} is the empty one. */
@@ -74,7 +73,7 @@ public final class ValueText {
         return switch (ValueKind.of(value.getClass())) {
             case ENUM -> ((Enum<?>) value).name();
             case STRING, CHAR -> '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-            default -> StringLikeType.of(value.getClass()).isPresent() ? "\"" + value + "\"" : value.toString();
+            default -> Atom.of(value.getClass()).isPresent() ? of(Atom.text(value)) : value.toString();
         };
     }
 
@@ -112,7 +111,7 @@ public final class ValueText {
     }
 
     private @Nullable Object value(ValueType type) {
-        require(++depth <= DEEPEST, "at most " + DEEPEST + " levels of nesting");
+        require(++depth <= CompositeValues.DEEPEST, "at most " + CompositeValues.DEEPEST + " levels of nesting");
         Object value = byKind(type);
         depth--;
         return value;
@@ -145,7 +144,7 @@ public final class ValueText {
             case SEALED -> named(type.alternatives());
             case VOID -> oneOf(List.of("-"));
             case OTHER -> {
-                var textual = StringLikeType.of(type.raw());
+                var textual = Atom.of(type.raw());
                 if (textual.isPresent()) {
                     yield textual.get().parse(string());
                 }

@@ -107,7 +107,7 @@ public final class ReplayCommand extends Question {
         Protocol<?> protocol = Protocols.load(type, recorded.parameters(), recorded.n());
         Protocols.noteLeftOut(protocol, console);
         Protocols.warnOfHashOrder(protocol, console);
-        Recording recording = recorded.decode(protocol);
+        Recording recording = recorded.decode(protocol, path.loader());
         return replayed(console, protocol, recording, recorded.lasso(recording), recorded.migration(protocol));
     }
 

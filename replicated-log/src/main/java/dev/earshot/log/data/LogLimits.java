@@ -20,6 +20,12 @@ public final class LogLimits {
     /** The longest name of a member or log, or address, in characters. */
     public static final int NAME = 255;
 
+    /** The largest message of a slot's protocol, in bytes and without the batches in it. */
+    public static final int PAYLOAD = 1 << 20;
+
+    /** The largest such message with its batches. */
+    public static final int MESSAGE = 16 << 20;
+
     /** The largest piece of a snapshot in a message, in bytes. */
     public static final int PIECE = 1 << 19;
 

@@ -255,7 +255,7 @@ final class FrameFormat {
     private LogMessage said(ByteBuffer in) {
         long slot = EnvelopeFormat.natural(in);
         int round = round(in);
-        byte[] payload = EnvelopeFormat.bytes(in, FILLED);
+        byte[] payload = EnvelopeFormat.bytes(in, LogLimits.PAYLOAD);
         LogBatch[] batches = new LogBatch[EnvelopeFormat.count(in, ITEMS)];
         for (int i = 0; i < batches.length; i++) {
             batches[i] = BatchFormat.readBatch(in);

@@ -5,6 +5,7 @@ import dev.earshot.log.data.LogLimits;
 import dev.earshot.log.message.LogMessage;
 import dev.earshot.log.message.LogPacket;
 import dev.earshot.log.transit.InFlightMessages;
+import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,8 @@ final class ReplicaPeers {
         return message instanceof LogMessage.Piece piece ? piece.bytes().length : 0;
     }
 
-    private long weight(LogMessage.RoundMessage said) {
+    /** @throws ProtocolException if no peer could read the message */
+    long weight(LogMessage.RoundMessage said) {
         if (said.payload() instanceof LogBatch value) {
             return value.weight();
         } else if (said.payload() instanceof Boolean) {
@@ -106,7 +108,13 @@ final class ReplicaPeers {
         }
         List<LogBatch> values = new ArrayList<>();
         long bytes = host.codecs.writeMessage(said.round(), said.payload(), values).length;
-        return bytes + values.stream().mapToLong(LogBatch::weight).sum();
+        long weight = bytes + values.stream().mapToLong(LogBatch::weight).sum();
+        if (bytes > LogLimits.PAYLOAD || weight > LogLimits.MESSAGE) {
+            throw new ProtocolException(
+                    "a message has " + bytes + " bytes, and " + weight + " with its values; the limits are "
+                            + LogLimits.PAYLOAD + " and " + LogLimits.MESSAGE + ", so let the round send less");
+        }
+        return weight;
     }
 
     /** Whether the link to a member is busy with something large, so that a missing answer says nothing. */

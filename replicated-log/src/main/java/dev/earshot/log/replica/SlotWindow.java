@@ -75,6 +75,16 @@ final class SlotWindow {
             return host.appendAndSync(replica, new WalEntry.Voted(number, from.round(), fields, values));
         }
 
+        @Override
+        public void requireSendable(LogMessage.RoundMessage message) {
+            peers.weight(message);
+        }
+
+        @Override
+        public void failed(String why) {
+            replica.notice("this member takes no further part in slot " + number + ": " + why);
+        }
+
         boolean isDecided() {
             return learned != null || (process != null && process.decision() != null);
         }

@@ -7,6 +7,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,18 @@ public final class SlotInstance {
          */
         void send(int to, LogMessage message, long ticket, boolean mayWait);
 
-        /** Stores the state of the process, and returns the ticket of that entry. */
+        /**
+         * Stores the state of the process, and returns the ticket of that entry.
+         *
+         * @throws ProtocolException if it cannot be written
+         */
         long store(ProcessHost<?> process);
+
+        /** Throws a {@link ProtocolException} if the message cannot be sent. */
+        void requireSendable(LogMessage.RoundMessage message);
+
+        /** The process has made a value that cannot be sent or stored, and does nothing more. */
+        void failed(String why);
     }
 
     /**
@@ -74,6 +85,7 @@ public final class SlotInstance {
     private int stored = -1;
 
     private boolean hasBegun;
+    private boolean hasFailed;
     private boolean mustStore;
     private long ticket;
     private @Nullable LogBatch offer;
@@ -97,20 +109,42 @@ public final class SlotInstance {
      */
     public void propose(LogBatch value, LogBatch later, boolean beforeSync) {
         check(place.self() == 0, "a follower proposes in the first phase");
-        init(value, later);
-        for (int to = 1; offer != null && to < place.n(); to++) {
-            effects.send(to, new LogMessage.Offer(place.slot(), value), 0, false);
+        guarded(() -> {
+            init(value, later);
+            for (int to = 1; offer != null && to < place.n(); to++) {
+                effects.send(to, new LogMessage.Offer(place.slot(), value), 0, false);
+            }
+            run(beforeSync && protocol.mayForget(place.n(), value, later));
+        });
+    }
+
+    /**
+     * A value that cannot be sent or stored fails the process in this slot, as if it had crashed before it stored its
+     * state. Other slots and logs go on, and the member may still learn the decision.
+     */
+    private void guarded(Runnable steps) {
+        if (hasFailed) {
+            return;
         }
-        run(beforeSync && protocol.mayForget(place.n(), value, later));
+        try {
+            steps.run();
+        } catch (ProtocolException e) {
+            hasFailed = true;
+            entered = false;
+            decision = mustStore ? null : decision;
+            effects.failed(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Begins without proposing. A leader skips the first phase, since it may have proposed there before a crash. */
     public void join(LogBatch input) {
-        init(input, input);
-        if (place.self() == 0) {
-            skipTo(protocol.rounds());
-        }
-        run(false);
+        guarded(() -> {
+            init(input, input);
+            if (place.self() == 0) {
+                skipTo(protocol.rounds());
+            }
+            run(false);
+        });
     }
 
     private void init(LogBatch first, LogBatch later) {
@@ -144,13 +178,17 @@ public final class SlotInstance {
         if (observer != null) {
             observer.resumed(place.log(), place.slot(), place.self(), round);
         }
-        run(false);
+        guarded(() -> run(false));
     }
 
     /** Takes a message of the protocol, or of the process that drives the slot. */
     public void receive(int from, LogMessage.OfSlot message) {
         check(message.slot() == place.slot(), "the process gets a message of another slot");
         check(from >= 0 && from < place.n() && from != place.self(), "a message is not from another voter");
+        guarded(() -> handle(from, message));
+    }
+
+    private void handle(int from, LogMessage.OfSlot message) {
         if (message instanceof LogMessage.RoundMessage said && overtakes(from, said.round())) {
             early.removeIf(it -> it.from() == from);
             early.add(new Early(from, said));
@@ -175,7 +213,7 @@ public final class SlotInstance {
         for (int i = 0; i < early.size(); i++) {
             if (early.get(i).message().round() <= process.round()) {
                 Early due = early.remove(i);
-                receive(due.from(), due.message());
+                handle(due.from(), due.message());
                 return;
             }
         }
@@ -221,6 +259,10 @@ public final class SlotInstance {
 
     /** Moves to the next phase that this process coordinates, and calls the others there. */
     public void takeOver() {
+        guarded(this::beginOwnPhase);
+    }
+
+    private void beginOwnPhase() {
         int next = phase + 1 + Math.floorMod(place.self() - phase - 1, place.n());
         catchUp(next * protocol.rounds());
         run(false);
@@ -234,6 +276,10 @@ public final class SlotInstance {
      * @param givesUp whether to leave the phase if repeating its messages has not brought a majority
      */
     public void timedOut(boolean mayClose, boolean givesUp) {
+        guarded(() -> expire(mayClose, givesUp));
+    }
+
+    private void expire(boolean mayClose, boolean givesUp) {
         boolean closes =
                 (mayClose || givesUp) && isInOwnPhase() && 2 * answered().size() > place.n();
         if (closes) {
@@ -243,7 +289,7 @@ public final class SlotInstance {
         if (isInOwnPhase() && (closes || !givesUp)) {
             wakeOthers(true);
         } else if (decision == null) {
-            takeOver();
+            beginOwnPhase();
         }
     }
 
@@ -289,9 +335,9 @@ public final class SlotInstance {
             close();
         }
         if (mustStore) {
-            mustStore = false;
-            stored = process.round();
             ticket = effects.store(process);
+            stored = process.round();
+            mustStore = false;
         }
         for (; released < sent.size(); released++) {
             Sent each = sent.get(released);
@@ -337,7 +383,9 @@ public final class SlotInstance {
             if (payload != null && to == place.self()) {
                 inbox.put(to, payload);
             } else if (payload != null) {
-                sent.add(new Sent(to, round, new LogMessage.RoundMessage(place.slot(), round, payload)));
+                LogMessage.RoundMessage message = new LogMessage.RoundMessage(place.slot(), round, payload);
+                effects.requireSendable(message);
+                sent.add(new Sent(to, round, message));
             }
         }
     }

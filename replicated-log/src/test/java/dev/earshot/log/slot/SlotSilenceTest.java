@@ -45,6 +45,14 @@ class SlotSilenceTest {
             public long store(ProcessHost<?> process) {
                 return 0;
             }
+
+            @Override
+            public void requireSendable(LogMessage.RoundMessage message) {}
+
+            @Override
+            public void failed(String why) {
+                throw new AssertionError(why);
+            }
         };
     }
 

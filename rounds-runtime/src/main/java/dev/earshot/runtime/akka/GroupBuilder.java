@@ -1,10 +1,12 @@
 package dev.earshot.runtime.akka;
 
 import akka.actor.typed.ActorSystem;
+import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.member.SendableValues;
 import dev.earshot.runtime.member.SerialisingTransport;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -42,6 +44,8 @@ public final class GroupBuilder<I, O> {
     int mostInstances = MOST_INSTANCES;
     int archived = 1 << 12;
     UnaryOperator<Transport> through = UnaryOperator.identity();
+    /** Null unless messages are serialised. */
+    SendableValues sendable;
 
     GroupBuilder(int n, Protocol<?> protocol) {
         this.n = n;
@@ -135,13 +139,14 @@ public final class GroupBuilder<I, O> {
 
     /**
      * Serialises and deserialises every message, as between machines. This costs more, but shows whether the algorithm
-     * depends on objects that processes share.
+     * sends what no member could. Such a step fails its process in that instance.
      *
      * @param values the value type, if the algorithm has a type parameter; ignored otherwise
      * @throws ProtocolException if a declared message type cannot be serialised
      */
     public GroupBuilder<I, O> serialised(Class<?> values) {
         MessageCodec codec = MessageCodec.of(protocol, values);
+        sendable = new SendableValues(codec, Codec.ofOutputs(protocol, values));
         through = transport -> new SerialisingTransport(codec, transport);
         return this;
     }

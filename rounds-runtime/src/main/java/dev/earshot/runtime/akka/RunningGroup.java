@@ -89,9 +89,11 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private MemberMachine<P> member(Pid p) {
         Faults.Sender sender = faults.from(p, n);
         ModelContext.of(sender.site()).startsAtFirstEvent();
-        return MemberMachine.builder(
-                        ProcessContext.of(protocol, sender.site(), settings.policy),
-                        settings.through.apply(mailboxes.from(p.index())))
+        ProcessContext<P> context = ProcessContext.of(protocol, sender.site(), settings.policy);
+        if (settings.sendable != null) {
+            settings.sendable.guard(context);
+        }
+        return MemberMachine.builder(context, settings.through.apply(mailboxes.from(p.index())))
                 .limits(settings.mostInstances, settings.archived)
                 .seed(settings.seed)
                 .noticesAfter(NOTICE)
@@ -133,11 +135,6 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
 
     private void check(List<?> inputs) {
         Objects.requireNonNull(inputs, "inputs");
-        for (int p = 0; p < inputs.size(); p++) {
-            if (inputs.get(p) == null && protocol.inputs().type() != Void.class) {
-                throw new IllegalArgumentException("the input of p" + p + " is null; give a value");
-            }
-        }
         if (inputs.size() != n) {
             throw new IllegalArgumentException(
                     inputs.size() + " inputs for a group of " + n + "; there is one for each of p0..p" + (n - 1));
@@ -166,7 +163,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
             Pending<P, O> pending;
             try {
-                pending = pending(number, InputCopies.forGroup(protocol, inputs), onResult);
+                pending = pending(number, protocol.inputs().copies(inputs), onResult);
             } catch (RuntimeException | Error e) {
                 return CompletableFuture.failedStage(e);
             }

@@ -1,11 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.types.TypeResolver;
-import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.StateAliases;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.ProtocolStructure;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -23,8 +20,7 @@ public final class AliasCodec {
 
     /** Whether the states of the algorithm can hold mutable objects. */
     public static boolean isNeeded(Protocol<?> protocol) {
-        return ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
-                .anyMatch(ValueType::isMutable);
+        return protocol.fields().isMutable();
     }
 
     /** Writes the aliases of a state whose fields have been written. */

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.Arrays;
 
 /**
@@ -10,8 +11,6 @@ import java.util.Arrays;
  */
 @Internal
 public final class ByteReader {
-    /** The maximum nesting depth of values. */
-    static final int DEEPEST = 256;
 
     private final byte[] bytes;
     private int next;
@@ -128,8 +127,8 @@ public final class ByteReader {
 
     /** Goes into a value that has others in it. */
     void enter() {
-        if (++depth > DEEPEST) {
-            throw new MalformedException("values are nested deeper than " + DEEPEST);
+        if (++depth > CompositeValues.DEEPEST) {
+            throw new MalformedException("values are nested deeper than " + CompositeValues.DEEPEST);
         }
     }
 

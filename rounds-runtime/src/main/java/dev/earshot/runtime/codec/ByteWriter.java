@@ -2,6 +2,7 @@ package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.Arrays;
 
 /**
@@ -80,8 +81,8 @@ public final class ByteWriter {
 
     /** Goes into a value that has others in it, where the reader does. */
     void enter() {
-        if (++depth > ByteReader.DEEPEST) {
-            throw new ProtocolException("values are nested deeper than " + ByteReader.DEEPEST
+        if (++depth > CompositeValues.DEEPEST) {
+            throw new ProtocolException("values are nested deeper than " + CompositeValues.DEEPEST
                     + ", so they cannot be written as bytes; use a List in place of a long chain");
         }
     }

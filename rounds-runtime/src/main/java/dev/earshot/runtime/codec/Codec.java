@@ -70,7 +70,12 @@ public final class Codec<T> {
 
     /** Throws a {@link dev.earshot.specs.ProtocolException} unless the value can be written for any reader. */
     public void requireWritable(T value) {
-        new ByteWriter().writeLimited(values, value);
+        writeForOthers(value, new ByteWriter());
+    }
+
+    /** Writes a value that any reader can read, or throws a {@link dev.earshot.specs.ProtocolException}. */
+    public void writeForOthers(T value, ByteWriter out) {
+        out.writeLimited(values, value);
     }
 
     /** Writes a value. */

@@ -7,7 +7,6 @@ import dev.earshot.specs.engine.values.CollectionForm;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.engine.values.CompositeValues;
-import dev.earshot.specs.engine.values.CopyableCollections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,15 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes collections, maps and arrays, as docs/formats/wire.md describes. */
 @NullMarked
 final class ContainerCodec implements ValueCodec {
-    /** What becomes of a value that is declared as {@code List} or {@code Map}. Other types always keep their form, and a sorted map its order. */
-    enum Forms {
-        /** It is written without its form, and read as immutable. */
-        IMMUTABLE,
-        /** It is written without its form, and read as mutable, for a receiver that may change its copy. */
-        MUTABLE,
-        /** It keeps its form. */
-        KEPT
-    }
 
     private static final int HAS_NULL = 1;
     private static final int READ_ONLY = 2;
@@ -35,7 +25,6 @@ final class ContainerCodec implements ValueCodec {
 
     private final ValueType type;
     private final ValueCodec[] elements;
-    private final Forms forms;
     private final ComparatorRegistry comparators;
     private final boolean nulls;
     /** What is read where no form is written. */
@@ -45,16 +34,22 @@ final class ContainerCodec implements ValueCodec {
      * The codec of a type, given that of its elements, or those of its keys and values.
      *
      * @param nulls whether those can write null
+     * @param impliesMutable whether a {@code List} or a {@code Map} without a written form can be changed
      */
-    ContainerCodec(ValueType type, ValueCodec[] elements, boolean nulls, Forms forms, ComparatorRegistry comparators) {
+    ContainerCodec(
+            ValueType type,
+            ValueCodec[] elements,
+            boolean nulls,
+            boolean impliesMutable,
+            ComparatorRegistry comparators) {
         this.type = type;
         this.elements = elements;
         this.nulls = nulls;
         this.comparators = comparators;
-        this.forms = type.raw() == List.class || type.raw() == Map.class ? forms : Forms.KEPT;
+
         if (type.raw() == Map.class) {
-            implied = new CollectionTraits(CollectionForm.LINKED_HASH_MAP, forms != Forms.MUTABLE, null);
-        } else if (type.raw() == List.class && forms != Forms.MUTABLE) {
+            implied = new CollectionTraits(CollectionForm.LINKED_HASH_MAP, !impliesMutable, null);
+        } else if (type.raw() == List.class && !impliesMutable) {
             implied = new CollectionTraits(CollectionForm.IMMUTABLE_LIST, false, null);
         } else {
             implied = type.kind() == ValueKind.ARRAY
@@ -66,12 +61,11 @@ final class ContainerCodec implements ValueCodec {
     @Override
     @SuppressWarnings({"EnumOrdinal", "NullAway"}) // the codecs of states take null
     public void write(Object value, ByteWriter out) {
-        CopyableCollections.requireUnlessList(value);
+        boolean isArray = type.kind() == ValueKind.ARRAY;
+        CollectionTraits container = isArray ? implied : CollectionTraits.checked(value, false);
         @Nullable Object[] parts = CompositeValues.of(value);
-        boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != ValueKind.ARRAY;
-        CollectionTraits container = isKept ? CollectionTraits.of(value) : formless(value);
         boolean marked = type.content().kind() != ValueKind.VOID
-                && ((!nulls && Arrays.asList(parts).contains(null)) || (isKept && CollectionTraits.isLenient(value)));
+                && ((!nulls && Arrays.asList(parts).contains(null)) || CollectionTraits.isLenient(value));
         if (marked || !container.equals(implied)) {
             out.writeNumber(~(container.form().ordinal() << FLAG_BITS
                     | (container.readOnly() ? READ_ONLY : 0)
@@ -94,14 +88,6 @@ final class ContainerCodec implements ValueCodec {
             }
         }
         out.leave();
-    }
-
-    /** The implied form, unless the value is a map that finds and places its keys by their order. */
-    private CollectionTraits formless(Object value) {
-        CollectionTraits own = type.raw() == Map.class ? CollectionTraits.of(value) : implied;
-        return own.form() == CollectionForm.TREE_MAP || own.form() == CollectionForm.ENUM_MAP
-                ? new CollectionTraits(own.form(), implied.readOnly(), own.comparator())
-                : implied;
     }
 
     @Override

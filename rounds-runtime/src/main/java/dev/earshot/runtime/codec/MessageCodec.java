@@ -74,7 +74,7 @@ public final class MessageCodec {
 
     /** Writes a result. */
     public void writeOutput(Object value, ByteWriter out) {
-        output.write(value, out);
+        out.writeLimited(output, value);
     }
 
     /**

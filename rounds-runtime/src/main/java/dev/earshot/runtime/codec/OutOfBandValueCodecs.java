@@ -58,16 +58,22 @@ public final class OutOfBandValueCodecs<V> {
                 .toArray(ValueCodec[]::new);
     }
 
-    /** A message of the round as bytes; its values are added to the list. */
+    /**
+     * A message of the round as bytes; its values are added to the list.
+     *
+     * @throws dev.earshot.specs.ProtocolException if it cannot be written; so does {@link #writeState}
+     */
     public byte[] writeMessage(int round, Object message, List<V> into) {
         values = into;
-        messages[round % messages.length].write(message, out);
+        out.cut(0);
+        out.writeLimited(messages[round % messages.length], message);
         return written();
     }
 
     /** The values of a process's fields as bytes; the values of type V in them are added to the list. */
     public byte[] writeState(@Nullable Object[] state, List<V> into) {
         values = into;
+        out.cut(0);
         for (int i = 0; i < fields.length; i++) {
             fields[i].write(state[i], out);
         }

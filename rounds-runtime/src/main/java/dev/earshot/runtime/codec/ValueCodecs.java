@@ -34,18 +34,21 @@ import java.util.stream.IntStream;
 
 /** Makes codecs of types: numbers, strings, enums, processes, and composite types of these. */
 final class ValueCodecs {
+    /** One byte tells the subtypes of a sealed type apart. */
+    private static final int MOST_PERMITTED = 1 << Byte.SIZE;
+
     private final Map<ValueType, ValueCodec> made = new HashMap<>();
     private final boolean nulls;
 
     private final Map<Class<?>, ValueCodec> given;
 
-    private final ContainerCodec.Forms forms;
+    private final boolean impliesMutable;
     /** Null for Earshot's own types, whose lists and maps have no forms and hold no null. */
     private final ComparatorRegistry comparators;
 
     /** For Earshot's own types. */
     ValueCodecs() {
-        this(false, Map.of(), ContainerCodec.Forms.IMMUTABLE, null);
+        this(false, Map.of(), false, null);
     }
 
     /**
@@ -53,19 +56,15 @@ final class ValueCodecs {
      * @param given codecs for some classes, in place of those by their declaration
      */
     private ValueCodecs(
-            boolean nulls,
-            Map<Class<?>, ValueCodec> given,
-            ContainerCodec.Forms forms,
-            ComparatorRegistry comparators) {
+            boolean nulls, Map<Class<?>, ValueCodec> given, boolean impliesMutable, ComparatorRegistry comparators) {
         this.nulls = nulls;
         this.given = given;
-        this.forms = forms;
+        this.impliesMutable = impliesMutable;
         this.comparators = comparators;
     }
 
     /**
-     * For the values of an algorithm. Lists and maps keep their forms where fields can hold them; otherwise the bytes are
-     * those that earlier releases read.
+     * For the values of an algorithm. Which form is implied for a list or a map is a part of the format.
      *
      * @param stored whether they are states or results, which may hold null
      */
@@ -78,16 +77,12 @@ final class ValueCodecs {
         List<Field> fields = protocol.fields().fields();
         TypeResolver open = TypeResolver.of(protocol.type());
         List<ValueType> types = ProtocolStructure.fields(protocol, open);
-        boolean kept = IntStream.range(0, fields.size())
+        boolean hasMutableFields = IntStream.range(0, fields.size())
                 .filter(i -> fields.get(i).getDeclaringClass() != DecidingProcess.class)
                 .anyMatch(
                         i -> (stored ? types.get(i) : ValueType.of(fields.get(i).getGenericType())).isMutable());
-        ContainerCodec.Forms forms = kept
-                ? ContainerCodec.Forms.KEPT
-                : ProtocolStructure.exchangesMutable(protocol)
-                        ? ContainerCodec.Forms.MUTABLE
-                        : ContainerCodec.Forms.IMMUTABLE;
-        return new ValueCodecs(stored, given, forms, ProtocolStructure.comparators(protocol));
+        boolean impliesMutable = !hasMutableFields && ProtocolStructure.exchangesMutable(protocol);
+        return new ValueCodecs(stored, given, impliesMutable, ProtocolStructure.comparators(protocol));
     }
 
     private static ProtocolException withoutEquals(TypePath place) {
@@ -191,11 +186,20 @@ final class ValueCodecs {
                         list -> PidSet.ofWords(
                                 list.stream().mapToLong(Long.class::cast).toArray()));
             case RECORD -> new Product(RecordReflection.of(type.raw()), parts, nulls);
-            case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
+            case SEALED -> sum(place, parts);
             case VARIABLE ->
                 throw new ProtocolException("it is not known what values " + type + place.where() + " has");
             case OTHER -> other(place);
         };
+    }
+
+    private static ValueCodec sum(TypePath place, ValueCodec[] parts) {
+        if (parts.length > MOST_PERMITTED) {
+            throw new ProtocolException("values of " + place.type() + place.where()
+                    + " cannot be written as bytes, since" + " the type permits more than " + MOST_PERMITTED
+                    + " classes; group them in sealed interfaces");
+        }
+        return new Sum(place.type().permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
     }
 
     private ValueCodec container(ValueType type, ValueCodec[] parts) {
@@ -203,7 +207,7 @@ final class ValueCodecs {
             return parts.length == 1 ? new Many(parts[0]) : new Pairs(parts[0], parts[1]);
         }
         return new ContainerCodec(
-                type, parts, nulls, forms, comparators == null ? ComparatorRegistry.STANDARD : comparators);
+                type, parts, nulls, impliesMutable, comparators == null ? ComparatorRegistry.STANDARD : comparators);
     }
 
     private static Object optionalNumber(ValueType type, List<?> numbers) {
@@ -402,10 +406,6 @@ final class ValueCodecs {
             int i = 0;
             while (!permitted[i].isInstance(value)) {
                 i++;
-            }
-            if (i > 0xff) {
-                throw new ProtocolException("values of " + permitted[i].getName() + " cannot be written as bytes, since"
-                        + " its sealed type permits 256 classes before it; group them in sealed interfaces");
             }
             out.writeByte(i);
             out.enter();

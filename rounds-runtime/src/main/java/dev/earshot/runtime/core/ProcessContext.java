@@ -24,11 +24,13 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
+import dev.earshot.specs.engine.values.ValueCopier;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
  * One process in a group: what its instances of an algorithm share. Not thread-safe, nor are its machines.
@@ -103,6 +105,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     Consumer<P> stateCheck;
 
     Consumer<Object> resultCheck;
+    ObjIntConsumer<Object> messageCheck;
 
     private final Context site;
 
@@ -264,7 +267,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      */
     @Internal
     public Object copyOfResult(Object result) {
-        return protocol.copyOfOutput(result, pristine);
+        return ValueCopier.copyOfResult(result, pristine);
     }
 
     /**
@@ -278,6 +281,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Checks each output when it is read, for the same reason. */
     public void checkResults(Consumer<Object> check) {
         resultCheck = check;
+    }
+
+    /** Checks each message, with its round, when it is made. */
+    public void checkMessages(ObjIntConsumer<Object> check) {
+        messageCheck = check;
     }
 
     /** How rounds are run. */

@@ -4,7 +4,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.loading.LinkageErrorAdvice;
 import dev.earshot.specs.engine.loading.UnlinkedCodeError;
-import dev.earshot.specs.engine.types.TotalOrderCheck;
+import dev.earshot.specs.engine.values.TotalOrderCheck;
 import dev.earshot.specs.lockstep.StepException;
 import java.util.Optional;
 
@@ -83,8 +83,11 @@ public final class ProcessFailure extends RuntimeException {
     }
 
     static ProcessFailure of(ProcessContext<?> context, String operation, int round, Throwable cause) {
+        String where = context.self + " of " + context.protocol.name() + " in round " + (round + 1);
+        if (cause instanceof UnwritableValueException) {
+            return new ProcessFailure(where + " " + cause.getMessage(), "", cause);
+        }
         if (cause instanceof TotalOrderCheck.Unordered) {
-            String where = context.self + " of " + context.protocol.name() + " in round " + (round + 1);
             return new ProcessFailure("at " + where + ", " + cause.getMessage(), "", cause);
         }
         return ofAlgorithm(

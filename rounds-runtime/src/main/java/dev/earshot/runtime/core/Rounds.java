@@ -288,7 +288,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             current = round;
             if (round < kept.round()) {
                 running = SEND;
-                host.send(outbound.next(round));
+                sendChecked(round, outbound.next(round));
                 running = NONE;
             }
         }
@@ -693,7 +693,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         Outgoing<Object> out = outbound.next(round);
         running = SEND;
-        host.send(out);
+        sendChecked(round, out);
         running = ENOUGH;
         outbound.saySilenceTo(context.silence.owedBy(host, kind, out, announce));
         running = NONE;
@@ -885,6 +885,18 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         inbox.clear();
         if (!afterwards.hasBegun()) {
             readOutput(round);
+        }
+    }
+
+    private void sendChecked(int round, Outgoing<Object> out) {
+        host.send(out);
+        Object checked = null;
+        for (int q = 0; context.messageCheck != null && q < context.n; q++) {
+            Object message = out.to(q);
+            if (message != null && message != checked) {
+                context.messageCheck.accept(message, round);
+                checked = message;
+            }
         }
     }
 

@@ -3,8 +3,8 @@ package dev.earshot.runtime.identity;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.RecordReflection;
-import dev.earshot.specs.engine.types.StringLikeType;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
 import java.math.BigInteger;
@@ -115,7 +115,10 @@ final class BehaviourInputs {
             case OPTIONAL_NUMBER -> composite(type, dice.oneIn(3) ? 0 : 1, depth);
             case OBJECT -> composite(type, type.components().size(), depth);
             case VARIABLE, OTHER ->
-                StringLikeType.of(type.raw()).orElseThrow(Failed::new).sample(number);
+                Atom.of(type.raw())
+                        .filter(Atom::hasSamples)
+                        .orElseThrow(Failed::new)
+                        .sample(number);
         };
     }
 

@@ -85,7 +85,7 @@ final class BehaviourRun<P extends RoundProcess<?, ?>> {
         long hash = 0;
         try {
             for (Object input : BehaviourInputs.of(types.input(), running, n, dice, () -> failedAssertion = true)) {
-                ProcessHost<P> host = protocol.host(
+                ProcessHost<P> host = protocol.hostWithoutLimitOfDepth(
                         n,
                         Pid.of(hosts.size()),
                         number -> Pid.of(Math.floorMod(number, running)),

@@ -3,8 +3,8 @@ package dev.earshot.runtime.identity;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ObjectReflection;
-import dev.earshot.specs.engine.types.StringLikeType;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
@@ -70,7 +70,7 @@ final class ValueHasher {
             case SEALED -> alternative(type, value, depth);
             // a UUID or an Instant that is no input counts as 0, as members of earlier releases expect
             case VARIABLE, OTHER ->
-                StringLikeType.isSample(value)
+                Atom.isSample(value)
                         ? text(value.toString())
                         : isOpaque(ValueKind.of(value.getClass()))
                                 ? 0

@@ -31,9 +31,6 @@ public final class UndecidedInstance<P extends RoundProcess<?, ?>> implements In
     public final long since;
     public final List<Consumer<Reply>> askers = new ArrayList<>(1);
 
-    /** Why the member has ended the instance. */
-    public @Nullable String failure;
-
     /** The process from which the input came. */
     final int origin;
 
@@ -88,7 +85,7 @@ public final class UndecidedInstance<P extends RoundProcess<?, ?>> implements In
 
     @Override
     public void absent(int process) {
-        reply(failure == null ? Reply.Kind.ABSENT : Reply.Kind.FAILED, 0, failure);
+        reply(Reply.Kind.ABSENT, 0, null);
     }
 
     @Override

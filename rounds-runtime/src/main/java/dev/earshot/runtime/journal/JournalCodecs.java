@@ -6,12 +6,11 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.types.TypePath;
-import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.ProtocolStructure;
+import dev.earshot.specs.lockstep.StateFields;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,16 +46,11 @@ public final class JournalCodecs {
     private final Codec<Object[]> states;
     private final Codec<Object> results;
     private final boolean hasAliases;
-    /** Whether a state may hold an unknown comparator or a long chain. Values of a type parameter were read as inputs. */
-    private final boolean mayRefuseStates;
 
     private JournalCodecs(Protocol<?> protocol, Class<?> values) {
         this.states = Codec.ofStates(protocol, values);
         this.results = Codec.ofOutputs(protocol, values);
         this.hasAliases = AliasCodec.isNeeded(protocol);
-        this.mayRefuseStates = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
-                .anyMatch(type ->
-                        type.isMutable() || TypePath.of(type).recursion().isPresent());
     }
 
     /**
@@ -68,13 +62,22 @@ public final class JournalCodecs {
         return new JournalCodecs(protocol, values);
     }
 
-    /** Lets the steps of the process fail if they leave what cannot be written. */
+    /** Lets the steps of the process fail if they leave a state that cannot be written. */
     <P extends RoundProcess<?, ?>> void guard(ProcessContext<P> context) {
-        if (mayRefuseStates) {
-            context.checkStates(process ->
-                    states.requireWritable(context.protocol().fields().values(process)));
+        StateFields<P> fields = context.protocol().fields();
+        context.checkStates(process -> {
+            if (!fields.isPlain(process)) {
+                requireWritable(fields.held(process));
+            }
+        });
+    }
+
+    private void requireWritable(Object[] state) {
+        try {
+            states.requireWritable(state);
+        } catch (RuntimeException e) {
+            throw new UnwritableValueException("store its state", e);
         }
-        context.checkResults(results::requireWritable);
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {

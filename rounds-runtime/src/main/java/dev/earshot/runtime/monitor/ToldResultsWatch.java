@@ -57,7 +57,7 @@ final class ToldResultsWatch {
         }
         Schedule schedule = run.get();
         return values.entrySet().stream()
-                .filter(it -> computed.stream().noneMatch(value -> Content.same(value, it.getValue())))
+                .filter(it -> computed.stream().allMatch(value -> Content.differ(value, it.getValue())))
                 .findFirst()
                 .map(it -> forged(protocol, schedule, it.getKey(), it.getValue()))
                 .or(() -> ToldRunWatch.refuting(protocol, schedule, unjudged));

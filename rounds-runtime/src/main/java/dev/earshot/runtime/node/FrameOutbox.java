@@ -1,16 +1,12 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.runtime.wire.Wire;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Packs the messages of all groups into as few frames as possible. */
@@ -28,9 +24,6 @@ final class FrameOutbox {
     /** Whether a frame has gone to the process since the last heartbeat. */
     private final boolean[] served;
 
-    /** The instances with a message that cannot be sent, and why. */
-    private final Map<InstanceId, String> unsendable = new LinkedHashMap<>();
-
     private long dropped;
 
     FrameOutbox(int n, int self, Wire wire, PeerAdmission links, Contacts contacts, NodePorts ports, Notices notices) {
@@ -44,7 +37,7 @@ final class FrameOutbox {
         this.served = new boolean[n];
     }
 
-    /** Adds a part that may leave at once. Returns false if no frame can hold it whole. */
+    /** Adds a part that may leave at once. Returns false if no frame can hold it whole, as with an old result that is too large. */
     boolean add(int to, Frame.Part part) {
         if (!links.isLinked(to) || contacts.isSaturated(to)) {
             dropped++;
@@ -62,7 +55,7 @@ final class FrameOutbox {
                 return true;
             }
             obstacle = "its frame has " + (out.size() - before + Wire.LARGEST_HEADER) + " bytes, and the limit is "
-                    + Carrier.LARGEST + "; let the round send less, such as hashes or keys";
+                    + Carrier.LARGEST;
         } catch (RuntimeException e) {
             obstacle = e.getMessage();
         }
@@ -74,10 +67,6 @@ final class FrameOutbox {
             Batch second = messages.batch().split();
             add(to, part);
             add(to, new Frame.Messages(messages.group(), second));
-        } else if (part instanceof Frame.Messages messages) {
-            dropped++;
-            unsendable.putIfAbsent(
-                    new InstanceId(messages.group(), messages.batch().instance(0)), obstacle);
         } else {
             dropped++;
             notices.complain("drops a message of its own: " + obstacle);
@@ -133,15 +122,6 @@ final class FrameOutbox {
             }
             served[to] &= !beat;
         }
-    }
-
-    boolean hasUnsendable() {
-        return !unsendable.isEmpty();
-    }
-
-    void drainUnsendable(BiConsumer<InstanceId, String> failed) {
-        unsendable.forEach(failed);
-        unsendable.clear();
     }
 
     long dropped() {

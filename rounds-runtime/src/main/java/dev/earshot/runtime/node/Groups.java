@@ -404,18 +404,6 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         shared.repeat(suspected, now);
     }
 
-    /** Ends an instance with a failure. One that has a result only loses the message. */
-    void fail(InstanceId name, String obstacle) {
-        UndecidedInstance<P> it = undecided.get(name);
-        MemberMachine<P> machine = machine(name.group());
-        if (it == null || machine.result(name.instance()) != null) {
-            notices.complain("drops a message of its own: " + obstacle);
-        } else {
-            it.failure = context.self() + " cannot send a message: " + obstacle;
-            machine.abandon(name.instance());
-        }
-    }
-
     /** The peer has started anew. */
     void restarted(int peer) {
         if (context.sidelining() != null) {

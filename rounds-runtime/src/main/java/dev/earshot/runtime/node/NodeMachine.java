@@ -327,9 +327,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @throws RefusedException if the member must stop, as on a full disk
      */
     public long finish() {
-        if (outbox.hasUnsendable()) {
-            outbox.drainUnsendable(groups::fail);
-        }
+
         readFrames();
         consent.ask();
         inbox.admitGroups();
@@ -353,7 +351,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             }
             reportSidelined();
         }
-        return outbox.hasUnsendable() ? now : Math.min(next, nextHeartbeat);
+        return Math.min(next, nextHeartbeat);
     }
 
     /** Lets timers run out, syncs, and releases what waited for that. Returns the time of the next timer. */

@@ -63,13 +63,13 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
             Optional<CheckedCuts> checked) {
         this.simulation = simulation;
         this.number = number;
-        this.inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
+        this.inputs = protocol.inputs().copies(inputs);
         this.results = new ArrayList<>(Collections.nCopies(inputs.size(), null));
         this.missing = inputs.size();
-        this.recorder = new Recorder<>(protocol, inputs);
+        this.recorder = new Recorder<>(protocol, this.inputs);
         this.watch = checked.isPresent()
                 ? new CutWalker<>(protocol, checked.get()).watch(this.inputs)
-                : new CutWatch<>(protocol, inputs, broken -> {});
+                : new CutWatch<>(protocol, this.inputs, broken -> {});
         this.observer = RunObserver.both(RunObserver.both(recorder, watch), new HelpObserver());
     }
 

@@ -309,7 +309,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     }
 
     /** @param patient whether the instance waits for a process with a journal whose restart is planned */
-    void start(long number, List<?> inputs, Instance<P> instance, boolean patient) {
+    void start(long number, List<?> given, Instance<P> instance, boolean patient) {
+        List<?> inputs = protocol.inputs().copies(given);
         if (number <= lastNumber || inputs.size() != n) {
             throw new IllegalArgumentException("instance " + number + " after instance " + lastNumber + ", with "
                     + inputs.size() + " inputs for a group of " + n);

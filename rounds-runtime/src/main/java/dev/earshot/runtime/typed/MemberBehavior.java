@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
 import akka.stream.BufferOverflowException;
 import akka.stream.javadsl.Source;
-import dev.earshot.runtime.akka.InputCopies;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
@@ -21,8 +20,10 @@ import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.values.ValueCopier;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,12 +75,16 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
         /**
          * Copies the input, so that the sender may reuse it, and rejects a missing {@code replyTo}.
          *
-         * @throws IllegalArgumentException if a part of the input has no copy, and is not known to be immutable
+         * @throws IllegalArgumentException if the input is or holds what is no value
          */
         @SuppressWarnings("unchecked") // a copy of an input is one
         public Propose {
             Objects.requireNonNull(replyTo, "replyTo");
-            input = (I) InputCopies.forMember(input);
+            try {
+                input = (I) ValueCopier.copyOf(input);
+            } catch (ProtocolException e) {
+                throw new IllegalArgumentException("the input is or holds " + e.getMessage(), e);
+            }
         }
     }
 

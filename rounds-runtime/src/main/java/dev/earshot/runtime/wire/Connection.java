@@ -34,6 +34,9 @@ public final class Connection implements AutoCloseable {
     public static final Duration SILENCE = Duration.ofSeconds(5);
 
     private static final int BUFFER = 1 << 20;
+    /** The most bytes that are sent at once. */
+    static final int LARGEST = 2 * BUFFER;
+
     private static final int TLS_ALERT = 21;
     /** The JDK tells which alert the other end has sent only in the message. */
     private static final Pattern CERTIFICATE_ALERT =
@@ -125,7 +128,7 @@ public final class Connection implements AutoCloseable {
     public ByteReader read() throws IOException {
         while (current.remaining() == 0) {
             int length = in.readInt();
-            if (length < 0 || length > 2 * BUFFER) {
+            if (length < 0 || length > LARGEST) {
                 throw new MalformedException(
                         length >>> 24 == TLS_ALERT
                                 ? "it speaks TLS, and the file here has no section tls"
@@ -140,8 +143,12 @@ public final class Connection implements AutoCloseable {
 
     /** Queues data for sending. */
     public synchronized void send(Consumer<ByteWriter> message) {
-        if (pending.size() < BUFFER) {
+        int before = pending.size();
+        if (before < BUFFER) {
             message.accept(pending);
+        }
+        if (pending.size() > LARGEST) {
+            pending.cut(before);
         }
     }
 

@@ -9,9 +9,10 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
+import dev.earshot.runtime.member.SendableValues;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.values.Uncopyable;
+import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
@@ -79,6 +80,8 @@ public final class Wire {
     private final BatchCodec batches;
     private final Codec<Object> inputs;
     private final Codec<Object> outputs;
+    private final Inputs rules;
+    private final SendableValues sendable;
 
     /**
      * For this many groups of the same n members.
@@ -96,9 +99,12 @@ public final class Wire {
         this.n = n;
         this.groups = groups;
         this.delays = delays;
-        this.batches = new BatchCodec(MessageCodec.of(protocol, values));
+        MessageCodec messages = MessageCodec.of(protocol, values);
+        this.batches = new BatchCodec(messages);
         this.inputs = Codec.ofInputs(protocol, values);
         this.outputs = Codec.ofOutputs(protocol, values);
+        this.rules = protocol.inputs();
+        this.sendable = new SendableValues(messages, outputs);
         this.identity = identity;
         this.trailers = new HelloTrailerFormat(identity);
     }
@@ -181,7 +187,7 @@ public final class Wire {
         } else if (message instanceof CatchUpMessage.Result result) {
             out.writeByte(RESULT);
             out.writeNumber(result.instance());
-            outputs.write(result.value(), out);
+            outputs.writeForOthers(result.value(), out);
         } else if (message instanceof CatchUpMessage.Answer answer) {
             out.writeByte(ANSWER);
             List.of(answer.held(), answer.forgotten(), answer.barred()).forEach(set -> set.write(out));
@@ -217,7 +223,7 @@ public final class Wire {
             out.writeNumber(answer.ticket());
             out.writeByte(answer.state().kind().ordinal());
             if (answer.state().kind() == InstanceState.Kind.DECIDED) {
-                outputs.write(answer.state().result(), out);
+                outputs.writeForOthers(answer.state().result(), out);
             }
         }
     }
@@ -340,19 +346,20 @@ public final class Wire {
     /**
      * Wraps an input as other members read it, so that the caller may change the original.
      *
-     * @throws IllegalArgumentException if they cannot read it
+     * @throws IllegalArgumentException if no proof covers it, or they cannot read it
      */
     public Frame.Input input(int process, int group, long instance, Object value) {
         requireInstance("propose", group, instance);
+        Object own = rules.copy(value, process);
+        rules.require(own, process, n);
         byte[] bytes;
         Object copy;
         try {
-            bytes = inputs.bytes(value);
+            bytes = inputs.bytes(own);
             copy = inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
-            String why = (e.getCause() instanceof Uncopyable ? "it is or holds " : "")
-                    + e.getMessage()
-                    + (e instanceof ProtocolException ? "" : "; values(…) names the type of the values");
+            String why =
+                    e.getMessage() + (e instanceof ProtocolException ? "" : "; values(…) names the type of the values");
             throw new IllegalArgumentException(
                     StateFields.show(value) + " is not a valid input of " + identity.text() + ": " + why, e);
         }
@@ -363,9 +370,9 @@ public final class Wire {
         return new Frame.Input(process, group, instance, copy);
     }
 
-    /** Lets the steps of the process fail if their result cannot be sent. */
+    /** Lets the steps of the process fail if a message or their result cannot be sent. */
     public void guard(ProcessContext<?> context) {
-        context.checkResults(outputs::requireWritable);
+        sendable.guard(context);
     }
 
     /**
@@ -435,15 +442,33 @@ public final class Wire {
         STATUSES.write(status, out);
     }
 
-    /** Writes a reply for a client. */
+    /** Writes a reply for a client. An old result that no client can read becomes a failure of this request. */
     public void write(Reply reply, ByteWriter out) {
+        int start = out.size();
+        String obstacle;
+        try {
+            writeWhole(reply, out);
+            if (out.size() - start <= Connection.LARGEST) {
+                return;
+            }
+            obstacle = "it has " + (out.size() - start) + " bytes, and the limit is " + Connection.LARGEST;
+        } catch (ProtocolException e) {
+            obstacle = e.getMessage();
+        }
+        out.cut(start);
+        String why =
+                "the result of instance " + reply.instance() + " can be read only in the JVM of a member: " + obstacle;
+        writeWhole(new Reply(reply.group(), reply.instance(), Reply.Kind.FAILED, 0, why), out);
+    }
+
+    private void writeWhole(Reply reply, ByteWriter out) {
         out.writeByte(REPLY);
         out.writeNumber(reply.group());
         out.writeNumber(reply.instance());
         out.writeByte(reply.kind().ordinal());
         out.writeNumber(reply.number());
         if (reply.isResult()) {
-            outputs.write(reply.value(), out);
+            outputs.writeForOthers(reply.value(), out);
         } else if (reply.kind() == Reply.Kind.FAILED) {
             TEXT.write((String) reply.value(), out);
         }

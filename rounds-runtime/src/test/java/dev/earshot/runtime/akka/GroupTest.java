@@ -745,7 +745,7 @@ class GroupTest {
         try (Group<Integer, Integer> group = Group.of(2, LAST_VOTING).start()) {
             assertThatThrownBy(() -> group.propose(java.util.Arrays.asList(1, null)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("the input of p1 is null; give a value");
+                    .hasMessage("the input of p1 is null; the claims do not cover such runs");
             assertThatThrownBy(() -> group.propose(null))
                     .isInstanceOf(NullPointerException.class)
                     .hasMessage("inputs");

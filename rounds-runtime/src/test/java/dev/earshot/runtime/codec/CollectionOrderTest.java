@@ -12,7 +12,6 @@ import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ class CollectionOrderTest {
         Map<String, Integer> map = new TreeMap<>(Courier.ANY_CASE);
         map.put("a", 2);
         assertThat(carried(map).get("A")).isEqualTo(2);
-        assertThat(carried(Collections.synchronizedMap(map)).get("A")).isEqualTo(2);
+        assertThat(carried(Collections.unmodifiableMap(map)).get("A")).isEqualTo(2);
     }
 
     /** Its order does not tell all apart that {@code equals} does. */
@@ -82,7 +81,7 @@ class CollectionOrderTest {
         Versions given = new Versions(new TreeMap<>(Map.of(new Version(2, "x"), 5)));
         Versions read = (Versions) values.read(new ByteReader(values.bytes(given)));
         assertThat(read.sizes().get(new Version(2, "y"))).isEqualTo(5);
-        assertThatThrownBy(read.sizes()::clear).isInstanceOf(UnsupportedOperationException.class);
+        assertThat(read.sizes()).isInstanceOf(TreeMap.class);
     }
 
     @Test
@@ -99,32 +98,17 @@ class CollectionOrderTest {
     }
 
     @Test
-    void a_view_keeps_its_order() {
-        NavigableMap<String, Integer> tree = new TreeMap<>(Map.of("a", 20, "b", 10, "c", 30));
-        assertThat(carried(new Parcel(tree, Set.of(), tree.tailMap("a").values()))
-                        .all())
-                .containsExactly(20, 10, 30);
-
-        Map<String, Integer> hashed = new HashMap<>(tree);
-        Parcel parcel = carried(new Parcel(hashed, hashed.keySet(), hashed.values()));
-        assertThat(parcel.set()).containsExactly("a", "b", "c");
-        assertThat(parcel.all()).containsExactly(20, 10, 30);
-    }
-
-    @Test
-    void a_list_of_any_class_is_written() {
-        assertThat(carried(new Parcel(Map.of(), Set.of(), new CopyOnWriteArrayList<>(List.of(2, 1))))
-                        .all())
-                .containsExactly(2, 1);
-    }
-
-    @Test
     void other_collections_are_refused_as_in_a_state() {
         assertThatThrownBy(() -> carried(new LinkedHashMap<>(4, 1, true))).hasMessageContaining("in access order");
-        for (Set<String> set : List.<Set<String>>of(
-                Collections.newSetFromMap(new TreeMap<>(Courier.ANY_CASE)), new CopyOnWriteArraySet<>())) {
-            assertThatThrownBy(() -> carried(new Parcel(Map.of(), set, List.of())))
+        for (Collection<Integer> all :
+                List.<Collection<Integer>>of(new CopyOnWriteArrayList<>(), new CopyOnWriteArraySet<>())) {
+            assertThatThrownBy(() -> carried(new Parcel(Map.of(), Set.of(), all)))
                     .hasMessageContaining("which cannot be copied");
+        }
+        for (Collection<Integer> all : List.<Collection<Integer>>of(
+                Collections.newSetFromMap(new TreeMap<>()), new TreeMap<>(Map.of("a", 1)).values())) {
+            assertThatThrownBy(() -> carried(new Parcel(Map.of(), Set.of(), all)))
+                    .hasMessageContaining("a view of another collection");
         }
     }
 
@@ -132,6 +116,6 @@ class CollectionOrderTest {
     void a_descending_map_needs_the_reversed_comparator() {
         NavigableMap<String, Integer> map = new TreeMap<>(Courier.ANY_CASE);
         map.putAll(Map.of("a", 1, "B", 2));
-        assertThat(carried(map.descendingMap()).keySet()).containsExactly("B", "a");
+        assertThat(carried(new TreeMap<>(map.descendingMap())).keySet()).containsExactly("B", "a");
     }
 }

@@ -527,14 +527,14 @@ class RoundMachineTest {
     }
 
     @Test
-    void code_that_throws_ends_the_process_and_names_the_place() {
+    void an_input_that_no_proof_covers_ends_the_process() {
         EffectList machine = EffectList.at(ProcessContext.of(ONE_THIRD, 3, Pid.of(0), POLICY));
 
         List<Effect> effects = machine.on(new Started(0, null, 0));
 
         assertThat(effects).hasSize(2);
         assertThat(((Effect.Failed) effects.get(0)).failure())
-                .hasMessageStartingWith("ToyOneThirdRule.Vote.send of p0 in round 1 threw NullPointerException: ");
+                .hasMessageEndingWith("the input of p0 is null; the claims do not cover such runs");
         assertThat(effects.get(1)).isEqualTo(new Ended(End.FAILED));
     }
 

@@ -72,8 +72,9 @@ class LastingMistakesTest {
             assertThatThrownBy(large::join)
                     .cause()
                     .isInstanceOf(ProcessFailure.class)
-                    .hasMessageMatching("p0 cannot send a message: its frame has 2600.. bytes, and the limit is 250000;"
-                            + " let the round send less, such as hashes or keys");
+                    .hasMessageMatching(
+                            "p0 of Verbose in round 1 cannot send a message: it has 2600.. bytes, and the limit is 249000;"
+                                    + " let the round send less, such as hashes or keys");
             assertThat(fitting.join()).hasSize(1200);
             assertThatThrownBy(ended.toCompletableFuture()::join)
                     .cause()

@@ -110,7 +110,7 @@ class ProposedInputsTest {
                             .propose(1, new Table(new ConcurrentHashMap<>()))
                             .toCompletableFuture()
                             .join())
-                    .hasMessageContaining("it is or holds a java.util.concurrent.ConcurrentHashMap")
+                    .hasMessageContaining("the input of p0 is or holds a java.util.concurrent.ConcurrentHashMap")
                     .hasMessageNotContaining("values(");
         }
     }
@@ -193,7 +193,7 @@ class ProposedInputsTest {
 
     @Test
     void a_group_copies_what_a_read_only_wrapper_shows() {
-        List<List<Integer>> lists = new CopyOnWriteArrayList<>(List.of(batch));
+        List<List<Integer>> lists = new ArrayList<>(List.of(batch));
         Held decided = decide(new Held(1, Collections.unmodifiableList(lists))).join();
         lists.clear();
         batch.clear();
@@ -208,7 +208,7 @@ class ProposedInputsTest {
                 new Held(1, Collections.unmodifiableCollection(new ConcurrentSkipListSet<>())),
                 "ConcurrentSkipListSet");
         assertRefused(
-                new Held(1, Collections.unmodifiableList(new CopyOnWriteArrayList<>(List.of(new AtomicInteger())))),
+                new Held(1, Collections.unmodifiableList(new ArrayList<>(List.of(new AtomicInteger())))),
                 "AtomicInteger");
     }
 
@@ -248,7 +248,6 @@ class ProposedInputsTest {
                 Collections.unmodifiableList(Collections.emptyList()),
                 Collections.unmodifiableSet(Set.of(1, 2, 3)),
                 Collections.unmodifiableSet(EnumSet.of(DayOfWeek.MONDAY)),
-                Collections.unmodifiableSet(new HashMap<>(Map.of(1, 2)).keySet()),
                 Collections.unmodifiableMap(new HashMap<>()),
                 Collections.unmodifiableMap(new TreeMap<>(Map.of(1, 2))))) {
             assertThat(decide(new Held(1, content)).join()).isEqualTo(new Held(1, content));
@@ -296,8 +295,8 @@ class ProposedInputsTest {
     }
 
     @Test
-    void an_actors_proposal_copies_lists_of_any_class() {
-        List<List<Integer>> lists = new CopyOnWriteArrayList<>(List.of(batch));
+    void an_actors_proposal_copies_lists_behind_maps_and_wrappers() {
+        List<List<Integer>> lists = new ArrayList<>(List.of(batch));
         Held input = proposed(new Held(1, Map.of(1, lists, 2, Collections.unmodifiableList(lists))));
         batch.clear();
         lists.clear();
@@ -321,8 +320,9 @@ class ProposedInputsTest {
         assertNotProposed(new Held(1, ByteBuffer.allocate(1)), "not known to be immutable");
         assertNotProposed(new Held(1, new ConcurrentLinkedQueue<>()), "ConcurrentLinkedQueue");
         assertNotProposed(Collections.unmodifiableMap(new ConcurrentHashMap<>()), "ConcurrentHashMap");
+        assertNotProposed(new CopyOnWriteArrayList<>(), "CopyOnWriteArrayList");
         assertNotProposed(cycle, "inside itself");
-        assertNotProposed(twice, "two of its keys are equal");
+        assertNotProposed(twice, "two equal keys");
         assertNotProposed(new Tail(List.of(1, 2, 3)), "changes the ids");
     }
 
@@ -334,12 +334,12 @@ class ProposedInputsTest {
     }
 
     @Test
-    void an_actor_decides_a_concurrent_list_as_it_was_proposed() {
+    void an_actor_decides_a_list_as_it_was_proposed() {
         ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("earshot.member.journal = none"));
         try {
             var member = kit.spawn(MemberBehavior.of(First::new).create("first", 1, 0), MemberBehavior.props());
             var replies = kit.<StatusReply<Decision<Integer>>>createTestProbe();
-            List<Integer> input = new CopyOnWriteArrayList<>(List.of(5));
+            List<Integer> input = new ArrayList<>(List.of(5));
             var proposal = new MemberBehavior.Propose<>(1, input, replies.ref());
             input.set(0, 7);
             member.tell(proposal);

@@ -3,14 +3,23 @@ package dev.earshot.protocols.keeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +197,101 @@ class UnwritableValuesTest {
                     .hasMessageContaining("nested deeper than 256");
             assertThat(group.decide(2, Chain.of(2))).containsExactly(Optional.of(Chain.of(2)));
         }
+    }
+
+    record Note(String text) {}
+
+    /** Sends and decides a note of so many characters. The input 0 sends null, and -1 decides it. */
+    static final class Noting extends DecidingProcess<Integer, Note> {
+        int length;
+
+        @Override
+        protected void init(Integer input) {
+            length = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Tell());
+        }
+
+        final class Tell extends Round<Note> {
+            @Override
+            public void send(Outbox<Note> out) {
+                out.broadcast(new Note(length == 0 ? null : ""));
+            }
+
+            @Override
+            public void update(Mailbox<Note> in) {
+                if (in.isComplete()) {
+                    decide(new Note(length < 0 ? null : "x".repeat(length)));
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Noting> {
+            @Override
+            public void specify(Spec<Noting> spec) {
+                spec.allowTelling();
+            }
+        }
+    }
+
+    private static final Map<Integer, String> OBSTACLES = Map.of(
+            0, "cannot send a message: Noting.Tell.send: " + Note.class.getName() + ".text() returns null",
+            -1, "cannot tell its result: " + Note.class.getName() + ".text() returns null",
+            150_000, "cannot send its result: it has 300005 bytes, and the limit is 249000; decide a hash or a key");
+
+    @Test
+    void a_member_fails_the_step_whose_message_or_result_cannot_be_sent() throws IOException {
+        try (var group = new FolderGroup<>(folder, 2, Noting::new, Integer.class).startAll()) {
+            long instance = 1;
+            for (var each : OBSTACLES.entrySet()) {
+                long number = instance++;
+                assertThatThrownBy(() -> group.decide(number, each.getKey()))
+                        .cause()
+                        .isInstanceOf(ProcessFailure.class)
+                        .hasMessageContaining(each.getValue());
+            }
+
+            assertThat(group.decide(instance, 120_000)).allMatch(it -> it.text().length() == 120_000);
+        }
+    }
+
+    @Test
+    void so_does_a_group_that_serialises() {
+        try (var group = Group.of(2, Noting::new).serialised(Integer.class).start()) {
+            OBSTACLES.forEach((input, obstacle) -> {
+                var bad = group.propose(List.of(input, input)).toCompletableFuture();
+                var good = group.propose(List.of(1, 1)).toCompletableFuture();
+
+                assertThatThrownBy(bad.join()::value).hasMessageContaining(obstacle);
+                assertThat(good.join().value()).isEqualTo(new Note("x"));
+            });
+        }
+    }
+
+    @Test
+    void an_old_result_that_no_client_can_read_fails_only_its_own_request() {
+        Wire wire = new Wire("old", 1, 1, Protocol.of(Wrapping<Chain>::new), Chain.class, false);
+        Wire notes = new Wire("old", 1, 1, Protocol.of(Noting::new), Integer.class, false);
+
+        assertThat(replies(wire, Optional.of(Chain.of(128)), Optional.of(Chain.of(2))))
+                .extracting(Reply::kind)
+                .containsExactly(Reply.Kind.FAILED, Reply.Kind.LEARNED);
+        assertThat(replies(notes, new Note("x".repeat(1_100_000)), new Note("x".repeat(150_000))))
+                .extracting(Reply::kind)
+                .containsExactly(Reply.Kind.FAILED, Reply.Kind.LEARNED);
+    }
+
+    private static List<Reply> replies(Wire wire, Object... results) {
+        ByteWriter out = new ByteWriter();
+        for (Object result : results) {
+            wire.write(new Reply(0, 1, Reply.Kind.LEARNED, 0, result), out);
+        }
+        List<Reply> read = new ArrayList<>();
+        wire.readAnswers(new ByteReader(out.take()), read::add, status -> {});
+        return read;
     }
 
     private static void assertOnlyItsInstanceFails(FolderGroup<Place, Map<String, Integer>> group, Place place) {

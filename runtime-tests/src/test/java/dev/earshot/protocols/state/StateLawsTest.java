@@ -21,7 +21,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.engine.values.DeepCopier;
+import dev.earshot.specs.engine.values.ValueCopier;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Progress;
@@ -93,7 +93,7 @@ class StateLawsTest {
                 Outgoing<Object> out = new Outgoing<>(1);
                 host.send(out);
                 Incoming<Object> in = new Incoming<>(1);
-                in.put(0, isStored ? carried(protocol, round, out.to(0)) : DeepCopier.tree(out.to(0), null));
+                in.put(0, isStored ? carried(protocol, round, out.to(0)) : ValueCopier.copyOf(out.to(0)));
                 host.update(in.mailbox());
                 states.add(protocol.fields().print(host.process()));
             }
@@ -139,7 +139,7 @@ class StateLawsTest {
             assertThat(run(each.getValue(), Engine.STORED)).as(source).isEqualTo(plain);
             if (plain.contains(REFUSED)) {
                 refused++;
-                assertThat(source).containsPattern("(a|\\(array\\))\\.subList|m\\.keySet|z\\.headMap|sorted\\.headSet");
+                assertThat(source).containsPattern("\\.subList|m\\.keySet|z\\.headMap|sorted\\.headSet");
             } else {
                 assertThat(plain).as(source).isEqualTo(run(each.getValue(), Engine.JAVA));
             }

@@ -2,13 +2,14 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.RecordReflection;
-import dev.earshot.specs.engine.types.StringLikeType;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.Shape;
 import dev.earshot.specs.lockstep.Content;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,19 +19,21 @@ import java.util.Optional;
 
 /**
  * Reads the values of state fields back from ITF expressions, given their types; the inverse of {@link Encoding}. A
- * value whose type is the algorithm's own parameter is an integer, a truth value or a string, as it is written.
+ * value whose type is the algorithm's own parameter names its class, or is an integer, a truth value or a string.
  */
 final class Decoding {
     private final Expect expect;
     private final int n;
+    private final ClassLoader classes;
 
     private final ComparatorRegistry comparators;
 
     Decoding(Expect expect, int n) {
-        this(expect, n, ComparatorRegistry.STANDARD);
+        this(expect, n, ComparatorRegistry.STANDARD, Decoding.class.getClassLoader());
     }
 
-    Decoding(Expect expect, int n, ComparatorRegistry comparators) {
+    Decoding(Expect expect, int n, ComparatorRegistry comparators, ClassLoader classes) {
+        this.classes = classes;
         this.comparators = comparators;
         this.expect = expect;
         this.n = n;
@@ -42,6 +45,13 @@ final class Decoding {
             return type.kind() == ValueKind.OPTIONAL || type.kind() == ValueKind.OPTIONAL_NUMBER
                     ? CompositeValues.make(type, new Object[0])
                     : null;
+        }
+        if (namesClass(json)) {
+            return named((Json.Record) json, type);
+        }
+        Optional<Atom> atom = type.kind() == ValueKind.VARIABLE ? Optional.empty() : Atom.of(type.raw());
+        if (atom.isPresent()) {
+            return expect.textual(json, atom.get());
         }
         return switch (type.kind()) {
             case BOOLEAN -> expect.bool(json, "a truth value");
@@ -68,16 +78,35 @@ final class Decoding {
             case SEALED -> alternative(json, type);
             case VARIABLE -> ofKind(json);
             case VOID, OTHER -> {
-                Optional<StringLikeType> textual = StringLikeType.of(type.raw());
-                if (textual.isPresent()) {
-                    yield expect.textual(json, textual.get());
-                }
-                if (type.raw() != Object.class && type.raw() != Comparable.class) {
+                if (!type.raw().isAssignableFrom(Integer.class)) {
                     throw unreadable(json, type);
                 }
                 yield ofKind(json);
             }
         };
+    }
+
+    static boolean namesClass(Json json) {
+        return json instanceof Json.Record record && record.members().containsKey(Encoding.CLASS);
+    }
+
+    private Object named(Json.Record json, ValueType declared) {
+        String name = expect.string(expect.member(json, Encoding.CLASS), "the name of a class");
+        Class<?> type;
+        try {
+            type = Class.forName(name, false, classes);
+        } catch (ClassNotFoundException | LinkageError e) {
+            throw expect.failed(
+                    json, "the class " + name + " of this value cannot be loaded; add it to the class path");
+        }
+        if (type == Object.class || Shape.kindOf(type) == Shape.Kind.FOREIGN) {
+            throw unreadable(json, ValueType.of(type));
+        }
+        Object value = value(expect.member(json, "value"), ValueType.of(type));
+        if (!declared.raw().isInstance(value)) {
+            throw expect.failed(json, "a " + name + " where a " + declared.raw().getSimpleName() + " was expected");
+        }
+        return value;
     }
 
     /** Whether it says null or an empty option. An author's record may have the tag None too, but holds no tuple. */
@@ -128,8 +157,11 @@ final class Decoding {
             CollectionTraits container = form == null
                     ? CollectionTraits.defaultOf(type, isSet)
                     : CollectionTraits.named(expect.string(form, "a kind of collection"), comparators);
-            return container.makeExactly(type, parts);
-        } catch (IllegalArgumentException e) {
+            boolean isLenient = form != null
+                    && container.form().isImmutable()
+                    && ((Json.Record) json).members().containsKey(Encoding.NULLS);
+            return isLenient ? type.raw().cast(container.lenient(parts)) : container.makeExactly(type, parts);
+        } catch (IllegalArgumentException | ClassCastException e) {
             throw expect.failed(json, e.getMessage());
         }
     }

@@ -3,7 +3,9 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.engine.values.CompositeValues;
@@ -11,6 +13,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,12 @@ import java.util.stream.Stream;
 
 /** The values of states as ITF expressions. */
 final class Encoding {
+    /** The member that names the class of a value. */
+    static final String CLASS = "#class";
+
+    /** The member of an immutable collection that may be asked for null. */
+    static final String NULLS = "#nulls";
+
     private static final Encoding PLAIN = new Encoding(false, null);
     /** As versions 1 to 3 have it, with collections and objects as text. */
     static final Encoding OPAQUE = new Encoding(true, null);
@@ -30,6 +39,8 @@ final class Encoding {
     private final boolean opaque;
     /** Null unless collections say how they are implemented. */
     private final ComparatorRegistry comparators;
+
+    private boolean needsVersion7;
 
     private Encoding(boolean opaque, ComparatorRegistry comparators) {
         this.opaque = opaque;
@@ -57,6 +68,59 @@ final class Encoding {
     }
 
     Json value(Object value) {
+        return value(value, null);
+    }
+
+    /** A value that a replay must rebuild. It names its class where the declared type does not tell it. */
+    Json declared(Object value, ValueType declared) {
+        if (value == null || declared == null) {
+            return value(value, null);
+        }
+        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        ValueType known = implied(declared, type);
+        if (known != null) {
+            return value(value, known);
+        }
+        Class<?> named =
+                !CollectionTraits.isOne(value) ? type : value instanceof Map<?, ?> ? Map.class : Collection.class;
+        needsVersion7 = true;
+        return Json.record(
+                new TreeMap<>(Map.of(CLASS, Json.text(named.getName()), "value", value(value, ValueType.of(named)))));
+    }
+
+    /** The type as which {@link Decoding} reads an object of the class in such a place; null if it needs the name. */
+    private static ValueType implied(ValueType declared, Class<?> type) {
+        if (declared.kind() != ValueKind.VARIABLE && Atom.of(declared.raw()).isPresent()) {
+            return declared;
+        }
+        return switch (declared.kind()) {
+            case VARIABLE, OTHER -> type == Integer.class ? declared : null;
+            case OBJECT -> type == declared.raw() ? declared : null;
+            case SEALED ->
+                declared.alternatives().stream()
+                        .filter(each -> each.raw() == type)
+                        .findFirst()
+                        .orElse(null);
+            default -> declared;
+        };
+    }
+
+    /** Whether a value has named its class, or has said that it may be asked for null. Version 7 has brought both. */
+    boolean needsVersion7() {
+        return needsVersion7;
+    }
+
+    private List<Json> parts(Object value, ValueType type) {
+        Object[] parts = CompositeValues.of(value);
+        List<Json> written = new ArrayList<>();
+        for (int i = 0; i < parts.length; i++) {
+            written.add(declared(parts[i], type == null ? null : CompositeValues.type(type, i)));
+        }
+        return written;
+    }
+
+    /** @param type null unless a replay must rebuild the value */
+    private Json value(Object value, ValueType type) {
         if (value == null) {
             return none();
         }
@@ -65,26 +129,30 @@ final class Encoding {
         }
         return switch (ValueKind.of(value.getClass())) {
             case OPTIONAL, OPTIONAL_NUMBER ->
-                Stream.of(CompositeValues.of(value))
-                        .map(it -> tagged("Some", value(it)))
+                parts(value, type).stream()
+                        .map(it -> tagged("Some", it))
                         .findAny()
                         .orElseGet(Encoding::none);
             case BOOLEAN -> new Json.Bool((Boolean) value, Json.At.NOWHERE);
             case BYTE, SHORT, INT, LONG, BIG_INTEGER -> Json.record("#bigint", Json.text(value.toString()));
             case ENUM -> Json.text(((Enum<?>) value).name());
             case STRING, CHAR, PID -> Json.text(value.toString());
-            case PID_MAP -> map((PidMap<?>) value);
+            case PID_MAP -> map(parts(value, type));
             case PID_SET -> set((PidSet) value);
-            case RECORD, OBJECT -> record(value);
+            case RECORD, OBJECT -> record(value, parts(value, type));
             default ->
                 CompositeValues.isComposite(value)
-                        ? container(value)
-                        : Json.record("#unserializable", Json.text(StateFields.show(value)));
+                        ? container(value, parts(value, type))
+                        : Json.record(
+                                "#unserializable",
+                                Json.text(
+                                        Atom.of(value.getClass()).isPresent()
+                                                ? Atom.text(value)
+                                                : StateFields.show(value)));
         };
     }
 
-    private Json container(Object value) {
-        List<Json> parts = Stream.of(CompositeValues.of(value)).map(this::value).toList();
+    private Json container(Object value, List<Json> parts) {
         Json plain = Json.array(parts);
         if (value instanceof Map<?, ?> map) {
             plain = Json.record(
@@ -100,16 +168,21 @@ final class Encoding {
                 || CollectionTraits.of(value).isUsual()) {
             return plain;
         }
-        return Json.record(new TreeMap<>(
-                Map.of("#form", Json.text(CollectionTraits.of(value).name(comparators)), "value", plain)));
+        Map<String, Json> members = new TreeMap<>(
+                Map.of("#form", Json.text(CollectionTraits.of(value).name(comparators)), "value", plain));
+        // a null among the elements shows it too
+        if (CollectionTraits.isLenient(value) && !(value instanceof List<?> list && list.contains(null))) {
+            members.put(NULLS, of(true));
+            needsVersion7 = true;
+        }
+        return Json.record(members);
     }
 
-    private Json map(PidMap<?> map) {
+    private static Json map(List<Json> byProcess) {
         return Json.record(
                 "#map",
-                Json.array(IntStream.range(0, map.values().size())
-                        .mapToObj(Pid::of)
-                        .map(q -> Json.array(List.of(of(q), value(map.get(q)))))
+                Json.array(IntStream.range(0, byProcess.size())
+                        .mapToObj(q -> Json.array(List.of(of(Pid.of(q)), byProcess.get(q))))
                         .toList()));
     }
 
@@ -130,11 +203,10 @@ final class Encoding {
         return Json.record("#set", Json.array(members));
     }
 
-    private Json record(Object record) {
-        Object[] parts = CompositeValues.of(record);
+    private static Json record(Object record, List<Json> parts) {
         Map<String, Json> members = new LinkedHashMap<>();
-        for (int i = 0; i < parts.length; i++) {
-            members.put(CompositeValues.name(record.getClass(), i), value(parts[i]));
+        for (int i = 0; i < parts.size(); i++) {
+            members.put(CompositeValues.name(record.getClass(), i), parts.get(i));
         }
         Json plain = Json.record(members);
         return isTagged(record.getClass()) ? tagged(record.getClass().getSimpleName(), plain) : plain;

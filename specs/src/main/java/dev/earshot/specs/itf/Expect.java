@@ -2,7 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.engine.types.Atom;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +96,7 @@ record Expect(String file) {
         throw instead(json, "a number such as {\"#unserializable\":\"0.5\"}");
     }
 
-    Object textual(Json json, StringLikeType type) {
+    Object textual(Json json, Atom type) {
         if (json instanceof Json.Record record && record.members().get("#unserializable") instanceof Json.Text text) {
             try {
                 return type.parse(text.value());
@@ -104,7 +104,9 @@ record Expect(String file) {
                 throw failed(json, e.getMessage());
             }
         }
-        throw instead(json, "a value such as {\"#unserializable\":\"" + type.sample(0) + "\"}");
+        throw instead(
+                json,
+                "a value such as {\"#unserializable\":\"" + (type.hasSamples() ? type.sample(0) : "text") + "\"}");
     }
 
     /** A process among n, such as {@code p2}. */

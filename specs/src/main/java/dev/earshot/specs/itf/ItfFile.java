@@ -69,11 +69,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_LOOP) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_CLASSES) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_LOOP);
+                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_CLASSES);
         }
         this.leastRound = written < ItfWriter.VERSION_WITH_COLLECTIONS ? Coins.INIT : Integer.MIN_VALUE;
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
@@ -222,25 +222,35 @@ public final class ItfFile {
      * @throws IllegalArgumentException if it is another algorithm
      */
     public Recording decode(Protocol<?> algorithm) {
+        return decode(algorithm, algorithm.type().getClassLoader());
+    }
+
+    /**
+     * The same for a run whose values have classes that the loader of the algorithm does not see.
+     *
+     * @since 0.11.0
+     */
+    public Recording decode(Protocol<?> algorithm, ClassLoader classes) {
         if (!algorithm.type().getName().equals(protocol)
                 || !algorithm.parameters().equals(parameters)) {
             throw new IllegalArgumentException(expect.file() + " is a run of " + protocol + " with parameters "
                     + parameters + ", not of " + algorithm.type().getName() + " with " + algorithm.parameters());
         }
+        Decoding decoding = new Decoding(expect, n(), ProtocolStructure.comparators(algorithm), classes);
         List<Object> values = new ArrayList<>();
         for (Json input : inputs) {
             try {
-                Object value = input(input, algorithm);
-                algorithm.inputs().requireNoNull(value);
+                Object value = input(input, algorithm, decoding);
+                algorithm.inputs().require(value, values.size(), n());
                 values.add(value);
             } catch (IllegalArgumentException e) {
                 throw expect.failed(input, e.getMessage());
             }
         }
         states.checkPhases(algorithm);
-        Optional<Moment> moment = start.map(it -> moment(it, algorithm));
-        Schedule schedule =
-                new Schedule(protocol, parameters, values, coordinators, coins, transmitted(algorithm), moment);
+        Optional<Moment> moment = start.map(it -> moment(it, algorithm, decoding));
+        Schedule schedule = new Schedule(
+                protocol, parameters, values, coordinators, coins, transmitted(algorithm, decoding), moment);
         Recording recording = new Recording(schedule, violation, states.fields(), states.values());
         return migration(algorithm).isPresent() ? DecisionFieldMigration.migrated(recording, algorithm) : recording;
     }
@@ -264,26 +274,20 @@ public final class ItfFile {
                 : Optional.empty();
     }
 
-    private Decoding decoding(Protocol<?> algorithm) {
-        return new Decoding(expect, n(), ProtocolStructure.comparators(algorithm));
-    }
-
-    private Object input(Json json, Protocol<?> algorithm) {
+    private Object input(Json json, Protocol<?> algorithm, Decoding decoding) {
         Inputs inputs = algorithm.inputs();
-        return inputs.isReadable()
+        return inputs.isReadable() && !Decoding.namesClass(json)
                 ? inputs.parse(expect.inputText(json))
-                : decoding(algorithm)
-                        .value(json, TypeResolver.of(algorithm.type()).input());
+                : decoding.value(json, TypeResolver.of(algorithm.type()).input());
     }
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
-    private List<HeardOfSets> transmitted(Protocol<?> algorithm) {
+    private List<HeardOfSets> transmitted(Protocol<?> algorithm, Decoding decoding) {
         List<HeardOfSets> rounds = stops.map(this::observed).orElseGet(states::rounds);
         if (altered.isEmpty()) {
             return rounds;
         }
         TypeResolver scope = TypeResolver.of(algorithm.type());
-        Decoding decoding = decoding(algorithm);
         List<HeardOfSets> sets = new ArrayList<>(rounds);
         for (Json json : altered) {
             Json.Record one = expect.object(json, "an altered message");
@@ -325,17 +329,16 @@ public final class ItfFile {
         return rounds;
     }
 
-    private Moment moment(Json.Record json, Protocol<?> algorithm) {
+    private Moment moment(Json.Record json, Protocol<?> algorithm, Decoding decoding) {
         return new Moment(
                 first,
                 expect.pidSet(expect.member(json, "alive"), n()),
-                processes(expect.object(expect.member(json, "initial"), "a state"), algorithm),
-                processes(expect.object(expect.member(json, "now"), "a state"), algorithm));
+                processes(expect.object(expect.member(json, "initial"), "a state"), algorithm, decoding),
+                processes(expect.object(expect.member(json, "now"), "a state"), algorithm, decoding));
     }
 
     /** The values of state fields, by process and field. */
-    private List<List<Object>> processes(Json.Record state, Protocol<?> algorithm) {
-        Decoding decoding = decoding(algorithm);
+    private List<List<Object>> processes(Json.Record state, Protocol<?> algorithm, Decoding decoding) {
         TypeResolver scope = TypeResolver.of(algorithm.type());
         List<String> names = ItfWriter.variables(algorithm.fields().names());
         List<List<Object>> processes = new ArrayList<>();

@@ -60,6 +60,9 @@ public final class ItfWriter {
     /** The version for lassos, which an earlier reader would cut where their good rounds miss the goal. */
     static final int VERSION_WITH_LOOP = 6;
 
+    /** The version for runs whose inputs, altered messages or first state tell more of the class of a value. */
+    static final int VERSION_WITH_CLASSES = 7;
+
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
     private ItfWriter() {}
@@ -239,23 +242,27 @@ public final class ItfWriter {
                 .toList();
         boolean tags = tagged && !unions.isEmpty();
         Map<String, Json> replay = new LinkedHashMap<>();
-        List<Json> altered = altered(schedule, exact);
+        TypeResolver scope = TypeResolver.of(protocol.type());
+        List<Json> inputs = schedule.inputs().stream()
+                .map(input -> exact.declared(input, scope.input()))
+                .toList();
+        List<Json> altered = altered(protocol, schedule, exact);
+        Optional<Json> start = schedule.start().map(moment -> start(protocol, moment, exact));
         int version = tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED;
         boolean hasCommonCoin = schedule.coins().stream().anyMatch(toss -> toss.round() < Coins.INIT);
         boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
         version = collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version;
         version = observed ? VERSION_WITH_STOPS : version;
-        replay.put("version", Json.number(isLasso ? VERSION_WITH_LOOP : version));
-        if ((collections || observed || isLasso) && tags) {
+        version = isLasso ? VERSION_WITH_LOOP : version;
+        replay.put("version", Json.number(exact.needsVersion7() ? VERSION_WITH_CLASSES : version));
+        if ((collections || observed || isLasso || exact.needsVersion7()) && tags) {
             replay.put("tagged", Encoding.of(true));
         }
         replay.put("protocol", Json.text(schedule.protocol()));
         Map<String, Json> parameters = new LinkedHashMap<>();
         schedule.parameters().forEach((name, value) -> parameters.put(name, Json.number(value)));
         replay.put("parameters", Json.record(parameters));
-        replay.put(
-                "inputs",
-                Json.array(schedule.inputs().stream().map(exact::value).toList()));
+        replay.put("inputs", Json.array(inputs));
         replay.put(
                 "coordinators",
                 Json.array(schedule.coordinators().stream().map(Encoding::of).toList()));
@@ -268,7 +275,7 @@ public final class ItfWriter {
         if (observed) {
             replay.put("stopped", Json.array(stops(schedule)));
         }
-        schedule.start().ifPresent(moment -> replay.put("start", start(protocol, moment, exact)));
+        start.ifPresent(it -> replay.put("start", it));
         violation.ifPresent(broken -> replay.put("violation", violation(broken)));
         Map<String, Json> meta = new LinkedHashMap<>();
         meta.put("format", Json.text("ITF"));
@@ -288,10 +295,12 @@ public final class ItfWriter {
     private static Json start(Protocol<?> protocol, Moment moment, Encoding exact) {
         List<String> variables = variables(protocol.fields().names());
         Map<String, Json> members = new LinkedHashMap<>();
+        List<ValueType> types = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type()));
+        BiFunction<Integer, Object, Json> encoding = (field, value) -> exact.declared(value, types.get(field));
         members.put("round", Json.number(moment.round()));
         members.put("alive", Encoding.set(moment.alive()));
-        members.put("initial", Json.record(fields(variables, moment.initial(), (field, value) -> exact.value(value))));
-        members.put("now", Json.record(fields(variables, moment.now(), (field, value) -> exact.value(value))));
+        members.put("initial", Json.record(fields(variables, moment.initial(), encoding)));
+        members.put("now", Json.record(fields(variables, moment.now(), encoding)));
         return Json.record(members);
     }
 
@@ -314,7 +323,8 @@ public final class ItfWriter {
     }
 
     /** The messages that arrive altered, with their rounds. */
-    private static List<Json> altered(Schedule schedule, Encoding exact) {
+    private static List<Json> altered(Protocol<?> protocol, Schedule schedule, Encoding exact) {
+        List<ValueType> types = ProtocolStructure.messages(protocol, TypeResolver.of(protocol.type()));
         List<Json> messages = new ArrayList<>();
         int first = schedule.start().map(Moment::round).orElse(0);
         for (int r = 0; r < schedule.rounds().size(); r++) {
@@ -323,7 +333,10 @@ public final class ItfWriter {
                 members.put("round", Json.number(first + r));
                 members.put("receiver", Encoding.of(one.receiver()));
                 members.put("sender", Encoding.of(one.sender()));
-                members.put("message", exact.value(one.message()));
+                members.put(
+                        "message",
+                        exact.declared(
+                                one.message(), types.get(protocol.roundOrder().place(first + r))));
                 messages.add(Json.record(members));
             }
         }

@@ -1,25 +1,36 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.SerializedLambdas;
-import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.Mutability;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -35,6 +46,33 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ConstantWriter {
     private static final String CAPTURED = "val$";
+
+    // The texts are a stored recipe, so these two sets do not follow the table of atoms.
+
+    /** The classes whose objects are always written as their text. */
+    private static final Set<Class<?>> SPELLED = Set.of(
+            Boolean.class,
+            Byte.class,
+            Short.class,
+            Character.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            String.class,
+            UUID.class,
+            Instant.class,
+            BigInteger.class,
+            BigDecimal.class,
+            Class.class,
+            Pid.class,
+            PidSet.class);
+
+    /** With those, enums and the package {@code java.time}, the leaves of what is written of an enclosing object. */
+    private static final Set<Class<?>> NAMED = Set.of(URI.class, Locale.class);
+
+    /** Whether the type of the field at hand allows other atoms, which are then written as their text too. */
+    private boolean spellsAtoms;
 
     /** The process and its parts, to which rounds and helpers refer, and the objects that are being written. */
     private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -74,12 +112,32 @@ final class ConstantWriter {
             Object value = Snapshot.read(field, outer);
             if (StateFields.isOfCompiler(field)) {
                 constants.putAll(ofEnclosing(value));
-            } else if (Modifier.isFinal(field.getModifiers()) && Content.changeable(value) == null) {
+            } else if (Modifier.isFinal(field.getModifiers())
+                    && Mutability.changeablePart(value, ConstantWriter::isLeaf) == null) {
                 constants.put(simpleName(field.getDeclaringClass()) + ".this." + name(field), of(value));
             }
         }
         entered.remove(outer);
         return constants;
+    }
+
+    private static boolean isLeaf(Object value) {
+        Class<?> type = value.getClass();
+        return SPELLED.contains(type)
+                || NAMED.contains(type)
+                || value instanceof Enum<?>
+                || (!type.isArray() && type.getPackageName().equals("java.time"));
+    }
+
+    /** The value of a field of a process. */
+    ConstantText of(Field field, @Nullable Object value) {
+        spellsAtoms = TypePath.of(ValueType.of(field.getGenericType()))
+                .firstNamed(type -> (type.kind() == ValueKind.OTHER && type.raw() != Comparable.class)
+                        || Atom.of(type.raw()).isPresent())
+                .isPresent();
+        ConstantText text = of(value);
+        spellsAtoms = false;
+        return text;
     }
 
     ConstantText of(@Nullable Object value) {
@@ -100,7 +158,7 @@ final class ConstantWriter {
         if (type.isHidden()) {
             return CodeIdentity.isOfJdk(type) ? "" : CodeIdentity.of(type.getNestHost());
         }
-        return CodeIdentity.isOfJdk(type) || type.isArray() || Content.isLeaf(value)
+        return CodeIdentity.isOfJdk(type) || type.isArray() || SPELLED.contains(type)
                 ? type.getName()
                 : CodeIdentity.of(type);
     }
@@ -116,9 +174,9 @@ final class ConstantWriter {
         if (value instanceof Class<?> named) {
             return ConstantText.plain(named.getName() + ".class");
         }
-        if (Content.isLeaf(value)
+        if (SPELLED.contains(type)
                 || type == BitSet.class
-                || StringLikeType.of(type).isPresent()) {
+                || (spellsAtoms && Atom.of(type).isPresent())) {
             return ConstantText.plain(value.toString());
         }
         if (type.isHidden()) {

@@ -5,16 +5,16 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.specs.engine.types.RecordReflection;
-import dev.earshot.specs.engine.types.StringLikeType;
 import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
-import dev.earshot.specs.engine.values.DeepCopier;
 import dev.earshot.specs.engine.values.SmallContainerEnumerator;
+import dev.earshot.specs.engine.values.ValueCopier;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -330,7 +330,7 @@ public final class Domains {
         if (kind == ValueKind.STRING) {
             return first(largest + 1, i -> "v" + i);
         }
-        var textual = StringLikeType.of(place.type().raw());
+        var textual = Atom.of(place.type().raw()).filter(Atom::hasSamples);
         if (textual.isPresent()) {
             return first(largest + 1, textual.get()::sample);
         }
@@ -374,7 +374,7 @@ public final class Domains {
                 values.add(
                         type.isRecord()
                                 ? RecordReflection.of(type).make(parts)
-                                : DeepCopier.tree(ObjectReflection.of(type).make(parts), null));
+                                : ValueCopier.copyOf(ObjectReflection.of(type).make(parts)));
             } catch (RecordReflection.Rejected e) {
                 if (values.isEmpty() && tuple == tuples - 1) {
                     throw new IllegalArgumentException(

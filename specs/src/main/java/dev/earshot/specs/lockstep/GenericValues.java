@@ -2,11 +2,11 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.parts.SequencePart;
-import dev.earshot.specs.engine.types.TotalOrderCheck;
 import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.TotalOrderCheck;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

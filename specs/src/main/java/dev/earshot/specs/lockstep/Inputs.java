@@ -1,12 +1,18 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.engine.types.StringLikeType;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
-import java.lang.reflect.Type;
+import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.ValueCopier;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,32 +22,24 @@ import java.util.stream.Stream;
 /** The inputs of an algorithm as text and as small sets of values. A generic value type is taken to be integers. */
 public final class Inputs {
     private final Class<?> type;
-    private final Type declared;
     private final ValueType resolved;
+    /** The type with its type variables open. */
+    private final ValueType declared;
 
-    private Inputs(ValueType resolved, Type declared) {
-        this.type = resolved.raw();
+    private Inputs(ValueType declared) {
         this.declared = declared;
-        this.resolved = resolved;
+        this.resolved = declared.kind() == ValueKind.VARIABLE ? ValueType.of(Integer.class) : declared;
+        this.type = resolved.raw();
     }
 
     /** The inputs of a process class: the first type argument of {@link RoundProcess}. */
     static Inputs of(Class<?> process) {
-        ValueType input = TypeResolver.of(process).input();
-        return input.kind() == ValueKind.VARIABLE
-                ? new Inputs(ValueType.of(Integer.class), Integer.class)
-                : new Inputs(
-                        input, TypeArguments.of(process).get(RoundProcess.class.getTypeParameters()[0]));
+        return new Inputs(TypeResolver.of(process).input());
     }
 
     /** The type of an input. */
     public Class<?> type() {
         return type;
-    }
-
-    /** The type of an input with its type arguments. */
-    public Type declared() {
-        return declared;
     }
 
     /** Whether inputs can be generated. */
@@ -63,7 +61,7 @@ public final class Inputs {
         return resolved.kind().isInteger()
                 || type == Boolean.class
                 || type == String.class
-                || StringLikeType.of(type).isPresent()
+                || Atom.of(type).isPresent()
                 || type == Void.class
                 || type.isEnum();
     }
@@ -116,7 +114,7 @@ public final class Inputs {
                 }
             }
         }
-        return StringLikeType.of(type).orElseThrow(() -> unreadable(text)).parse(text);
+        return Atom.of(type).orElseThrow(() -> unreadable(text)).parse(text);
     }
 
     private IllegalArgumentException unreadable(String text) {
@@ -152,17 +150,92 @@ public final class Inputs {
     }
 
     /**
-     * Refuses an input that proofs exclude.
+     * Refuses an input that no proof covers. Every engine asks this for each of its processes.
      *
-     * @throws IllegalArgumentException if it is null, unless inputs are {@code Void}, or one of its records holds null
+     * @param process the index of its process, among n
+     * @throws IllegalArgumentException if it is null, unless inputs are {@code Void}, holds null, or names a process
+     *     outside the group
+     * @hidden
      */
-    public void requireNoNull(Object input) {
+    @Internal
+    public void require(Object input, int process, int n) {
         if (input == null && type != Void.class) {
-            throw new IllegalArgumentException("an input is missing; the claims do not cover such runs");
+            throw new IllegalArgumentException(
+                    "the input of " + Pid.of(process) + " is null; the claims do not cover such runs");
         }
         if (Content.holdsNull(input)) {
-            throw new IllegalArgumentException("the input " + StateFields.show(input)
-                    + " holds null; the claims do not cover such runs, so use an Optional");
+            throw uncovered(input, process, "holds null; the claims do not cover such runs, so use an Optional");
         }
+        if (Content.namesBeyond(input, n)) {
+            throw uncovered(
+                    input,
+                    process,
+                    "is about a process outside p0..p" + (n - 1) + "; the claims do not cover such runs");
+        }
+    }
+
+    private static IllegalArgumentException uncovered(Object input, int process, String fault) {
+        return new IllegalArgumentException(
+                "the input of " + Pid.of(process) + ", " + StateFields.show(input) + ", " + fault);
+    }
+
+    /**
+     * A deep copy of an input, with the values of type variables in it. Every engine takes one from its caller.
+     *
+     * @throws IllegalArgumentException if it is or holds what is no value, or a value of a type variable that no copy
+     *     equals
+     * @hidden
+     */
+    @Internal
+    public Object copy(Object input, int process) {
+        Object copy;
+        try {
+            copy = ValueCopier.copyOf(input);
+        } catch (ProtocolException e) {
+            throw new IllegalArgumentException("the input of " + Pid.of(process) + " is or holds " + e.getMessage(), e);
+        }
+        if (copy != input) {
+            requireEqualValues(input, copy, process);
+        }
+        return copy;
+    }
+
+    /**
+     * Such copies for p0, p1, …
+     *
+     * @hidden
+     */
+    @Internal
+    public List<Object> copies(List<?> inputs) {
+        Object[] copies = new Object[inputs.size()];
+        for (int p = 0; p < copies.length; p++) {
+            copies[p] = copy(inputs.get(p), p);
+        }
+        return Collections.unmodifiableList(Arrays.asList(copies));
+    }
+
+    /** A value of a type variable means what its {@code equals} says. */
+    private void requireEqualValues(Object input, Object copy, int process) {
+        List<Object> given = new ArrayList<>();
+        List<Object> copied = new ArrayList<>();
+        CompositeValues.forEachOfVariable(declared, input, (variable, value) -> given.add(value));
+        CompositeValues.forEachOfVariable(declared, copy, (variable, value) -> copied.add(value));
+        for (int i = 0; i < given.size(); i++) {
+            if (!given.get(i).equals(copied.get(i))) {
+                throw new IllegalArgumentException("the input of " + Pid.of(process) + " is or holds a "
+                        + innermostUnequal(given.get(i)).getClass().getTypeName()
+                        + ", which can be changed, and has no copy that equals it; make it immutable, or compare its"
+                        + " content in equals, with a List or Bytes in place of an array");
+            }
+        }
+    }
+
+    private static Object innermostUnequal(Object value) {
+        for (Object part : CompositeValues.of(value)) {
+            if (part != null && !part.equals(ValueCopier.copyOf(part))) {
+                return innermostUnequal(part);
+            }
+        }
+        return value;
     }
 }

@@ -5,6 +5,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.values.ValueCopier;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +79,7 @@ public final class IsolatedProcess<P extends RoundProcess<?, ?>> {
 
     /** The current output of the process, if any. */
     public Optional<?> output() {
-        return host.output();
+        return host.output().map(output -> ValueCopier.copyOfResult(output, null));
     }
 
     /** The process, its next round and its fields. */

@@ -13,6 +13,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.values.Uncopyable;
+import dev.earshot.specs.engine.values.ValueCopier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,10 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private final int first;
     private final SharedState shared;
     private final Coordinators coordinators;
+    /** The inputs, whose values of type variables all states share, and copies of them. None in a resumed run. */
+    private List<Object> entered = List.of();
+
+    private List<Object> asEntered = List.of();
     /** Null until the first observed round. */
     private ObservedStates<P> real;
 
@@ -82,9 +87,14 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     private Lockstep(Protocol<P> protocol, List<?> inputs, Coordinators coordinators, Coins coins) {
         this(protocol, atLeastOne(protocol, inputs).size(), 0, PidSet.all(inputs.size()), coordinators, coins);
-        protocol.requireOrdered(inputs);
+        entered = protocol.inputs().copies(inputs);
+        asEntered = protocol.inputs().copies(entered);
         for (int p = 0; p < inputs.size(); p++) {
-            init(p, inputs.get(p));
+            protocol.inputs().require(entered.get(p), p, inputs.size());
+        }
+        protocol.requireOrdered(entered);
+        for (int p = 0; p < inputs.size(); p++) {
+            init(p, entered.get(p));
             copy(hosts.get(p), earlier.get(p));
             protocol.fields().copy(hosts.get(p).process(), initial.processes().get(p));
         }
@@ -134,7 +144,8 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     /**
      * Starts n processes, n being the number of inputs.
      *
-     * @throws IllegalArgumentException if there is no input, or the values are not {@linkplain Protocol#requireOrdered ordered}
+     * @throws IllegalArgumentException if there is no input, one is no value, holds null or names a process outside the
+     *     group, or the values are not {@linkplain Protocol#requireOrdered ordered}
      * @throws ProtocolException if {@code init} threw, or a state holds something that could be changed from elsewhere
      */
     public static <P extends RoundProcess<?, ?>> Lockstep<P> start(
@@ -165,7 +176,6 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
                     e);
         }
         shared.look();
-        protocol.fields().refuseShareable(hosts.get(p).process());
     }
 
     private boolean commonCoin(Coins coins, int key) {
@@ -202,8 +212,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
      * One round.
      *
      * @throws StepException if the code of the round threw; this run cannot go on then
-     * @throws ProtocolException if a send changed the state, an update changed a message, or a state holds something
-     *     that could be changed from elsewhere
+     * @throws ProtocolException if a send changed the state, or a state or a message holds what is no value
      * @throws IllegalArgumentException if the heard-of sets are for another number of processes
      * @throws Unalterable if an altered message was never sent, equals the sent one, or is not of the round's message
      *     type
@@ -287,7 +296,6 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             return;
         }
         before.at(round, alive);
-        messages.clear();
         for (int p = 0; p < hosts.size(); p++) {
             copy(hosts.get(p), earlier.get(p));
             try {
@@ -325,7 +333,6 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(protocol.name() + "." + protocol.roundName(round) + ".send changed field "
                     + field.get() + "; send reads the state, only update changes it");
         }
-        messages.sentBy(p);
     }
 
     private void update(int p, HeardOfSets heardOf) {
@@ -340,8 +347,17 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             throw failed("update", p, e);
         }
         shared.look();
-        protocol.fields().refuseShareable(hosts.get(p).process());
-        messages.refuseChange(round, p);
+        Optional<ProtocolException> changeable =
+                protocol.fields().changeableOfVariable(hosts.get(p).process());
+        if (changeable.isPresent() && !beganWithChangeableValues()) {
+            throw changeable.get();
+        }
+    }
+
+    private boolean beganWithChangeableValues() {
+        return initial.processes().stream()
+                .anyMatch(process ->
+                        protocol.fields().changeableOfVariable(process).isPresent());
     }
 
     private StepException failed(String operation, int p, Throwable cause) {
@@ -449,6 +465,12 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
      * @throws StepException if the code of the process threw, or gave null
      */
     public Optional<?> output(Pid p) {
+        Optional<?> output = sharedOutput(p);
+        return output.isEmpty() ? output : Optional.of(ValueCopier.copyOfResult(output.get(), null));
+    }
+
+    /** The same, with the very values of type variables that the states hold. */
+    Optional<?> sharedOutput(Pid p) {
         Optional<?> output = output(actual(p.index()));
         if (real != null && !stopped.contains(p)) {
             real.output(p, output);
@@ -478,7 +500,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         for (int p = 0; p < hosts.size(); p++) {
             P process = actual(p).process();
             Object[] kept = protocol.fields().values(process);
-            output(Pid.of(p));
+            sharedOutput(Pid.of(p));
             shared.look();
             Optional<String> field = protocol.fields().firstDifference(process, kept);
             if (field.isPresent()) {
@@ -534,10 +556,19 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     /**
      * Refuses code whose processes share more than messages. Call this before reporting any verdict.
      *
-     * @throws ProtocolException if static state of the algorithm's classes has changed since this run began
+     * @throws ProtocolException if static state of the algorithm's classes, or a value of a type variable, has changed
+     *     since this run began
      */
     public void refuseSharing() {
         shared.refuseChange();
+        for (int p = 0; p < entered.size(); p++) {
+            if (Content.differ(entered.get(p), asEntered.get(p))) {
+                throw new ProtocolException(
+                        protocol.name() + " or one of its claims changed the input of p" + p + " to "
+                                + StateFields.show(entered.get(p))
+                                + "; processes share the values of type variables, so change a copy, or declare the type");
+            }
+        }
     }
 
     /**
@@ -592,11 +623,11 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
      * @param previous what it remembered before the last round; null at its start
      */
     SavedStates save(SavedStates previous) {
-        LocalState[] states = new LocalState[n()];
+        StateKey[] states = new StateKey[n()];
         SavedStates.Stopped[] halted = new SavedStates.Stopped[n()];
         Optional<?>[] outputs = new Optional<?>[n()];
         for (int p = 0; p < states.length; p++) {
-            states[p] = LocalState.of(
+            states[p] = StateKey.of(
                     protocol.fields().values(hosts.get(p).process()), previous == null ? null : previous.now[p]);
             halted[p] = stopped.contains(p) ? real.save(Pid.of(p), previous) : null;
             outputs[p] = output(actual(p));
@@ -612,7 +643,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     /** Whether nothing but what {@link #save} gives has decided, or can decide, how this run is judged. */
     boolean isSavedWhole() {
-        return !aliveQuery.wasAsked && (real == null || real.isSavedWhole());
+        return !aliveQuery.wasAsked && !beganWithChangeableValues() && (real == null || real.isSavedWhole());
     }
 
     /** Whether the processes are still in the states that were saved before and after the last round. */

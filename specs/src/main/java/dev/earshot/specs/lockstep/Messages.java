@@ -5,19 +5,13 @@ import dev.earshot.specs.Mailbox.Incoming;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.engine.values.CompositeValues;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The messages sent in a round, and those that arrive. */
 final class Messages {
     private final Protocol<?> protocol;
     private final List<Outgoing<Object>> sent = new ArrayList<>();
-    /** The sent or altered messages of this round that may be mutable, each with a snapshot of its content. */
-    private final Map<Object, List<Object>> loose = new IdentityHashMap<>();
     /** Created when the first message is altered. */
     private MessageTypes types;
 
@@ -28,39 +22,10 @@ final class Messages {
         }
     }
 
-    /** Forgets the round before. */
-    void clear() {
-        if (!loose.isEmpty()) {
-            loose.clear();
-        }
-    }
-
     /** The outbox of a process, cleared. */
     Outgoing<Object> emptied(int p) {
         sent.get(p).clear();
         return sent.get(p);
-    }
-
-    /** To be called when the process has sent. */
-    void sentBy(int p) {
-        int different = sent.get(p).isBroadcast() ? 1 : sent.size();
-        for (int q = 0; q < different; q++) {
-            Object message = sent.get(p).to(q);
-            if (message != null) {
-                keep(message);
-            }
-        }
-    }
-
-    private void keep(Object message) {
-        // each receiver gets its own copy of what can be copied
-        if (Content.changeable(message) != null
-                && (!protocol.copies()
-                        || CompositeValues.any(
-                                message,
-                                part -> !CompositeValues.isComposite(part) && Content.changeable(part) != null))) {
-            loose.putIfAbsent(message, Snapshot.of(message, protocol.type()));
-        }
     }
 
     /** What one process sent to another, or null. */
@@ -93,7 +58,6 @@ final class Messages {
             if (Content.holdsNull(one.message())) {
                 throw new Lockstep.Unalterable(what + ": an altered message must not hold null");
             }
-            keep(one.message());
         }
     }
 
@@ -112,19 +76,5 @@ final class Messages {
                 slots.put(q, message);
             }
         }
-    }
-
-    /** Refuses code that mutated a message: other receivers share the object here, but would not over a network. */
-    void refuseChange(int round, int p) {
-        if (loose.isEmpty()) {
-            return;
-        }
-        loose.forEach((message, held) -> {
-            if (!Snapshot.of(message, protocol.type()).equals(held)) {
-                throw new ProtocolException(protocol.name() + "." + protocol.roundName(round) + ".update of p" + p
-                        + " changed a message of type " + message.getClass().getTypeName()
-                        + ", which other processes may also receive; messages are immutable: change a copy");
-            }
-        });
     }
 }

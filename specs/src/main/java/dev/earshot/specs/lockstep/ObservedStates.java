@@ -96,14 +96,13 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
     /** What is remembered of a stopped process, given what the run remembered before the last round. */
     SavedStates.Stopped save(Pid p, SavedStates previous) {
         SavedStates.Stopped earlier = previous.stopped[p.index()];
-        LocalState running = previous.now[p.index()];
+        StateKey running = previous.now[p.index()];
         ProcessHost<P> ended = Objects.requireNonNull(last.get(p));
         ProcessHost<P> unhearing = Objects.requireNonNull(deaf.get(p));
         return new SavedStates.Stopped(
-                LocalState.of(protocol.fields().values(ended.process()), earlier == null ? running : earlier.last()),
+                StateKey.of(protocol.fields().values(ended.process()), earlier == null ? running : earlier.last()),
                 ended.round(),
-                LocalState.of(
-                        protocol.fields().values(unhearing.process()), earlier == null ? running : earlier.deaf()),
+                StateKey.of(protocol.fields().values(unhearing.process()), earlier == null ? running : earlier.deaf()),
                 unhearing.round());
     }
 
@@ -168,7 +167,7 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
         return host;
     }
 
-    private ProcessHost<P> restored(Pid p, LocalState state, int round) {
+    private ProcessHost<P> restored(Pid p, StateKey state, int round) {
         ProcessHost<P> host = host(p, round);
         protocol.fields().restore(host.process(), state.values());
         return host;

@@ -4,7 +4,8 @@ import dev.earshot.specs.Mailbox.Incoming;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.engine.types.TotalOrderCheck;
+import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.TotalOrderCheck;
 import dev.earshot.specs.lockstep.GenericValues.Variable;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -46,9 +47,11 @@ public final class OrderedUpdates<P extends RoundProcess<?, ?>> {
     /**
      * Sets the initial state.
      *
-     * @throws IllegalArgumentException if the input holds several values, and they break the assumption
+     * @throws IllegalArgumentException if no proof covers the input, as when it holds several values that break the assumption
      */
     public void init(ProcessHost<P> host, Object input) {
+        protocol.inputs()
+                .require(input, host.process().id().index(), host.process().n());
         if (!isSettled[0]) {
             protocol.requireOrdered(Collections.singletonList(input));
         }
@@ -102,9 +105,9 @@ public final class OrderedUpdates<P extends RoundProcess<?, ?>> {
                 values.add(value);
             }
         };
-        Object[] state = protocol.fields().values(process);
-        round.fields().forEach((index, type) -> TotalOrderCheck.collect(type, state[index], found));
-        in.mailbox().forEach(message -> TotalOrderCheck.collect(round.message(), message, found));
+        Object[] state = protocol.fields().held(process);
+        round.fields().forEach((index, type) -> CompositeValues.forEachOfVariable(type, state[index], found));
+        in.mailbox().forEach(message -> CompositeValues.forEachOfVariable(round.message(), message, found));
         if (!values.isEmpty() && values.stream().allMatch(OrderedUpdates::isHarmless)) {
             harmless.add(variable);
             return Optional.empty();

@@ -178,7 +178,7 @@ public final class ProcessConstants {
                     StateFields.isState(field) ? Kind.INITIAL : Kind.FINAL,
                     part,
                     Optional.of(field),
-                    writer.of(value)));
+                    writer.of(field, value)));
         }
     }
 }

@@ -28,25 +28,25 @@ import dev.earshot.specs.engine.output.ProtocolOutput;
 import dev.earshot.specs.engine.parts.LiftedSpec;
 import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.engine.parts.SequenceSide;
-import dev.earshot.specs.engine.types.TotalOrderCheck;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
-import dev.earshot.specs.engine.values.DeepCopier;
-import dev.earshot.specs.engine.values.StateIsolation;
+import dev.earshot.specs.engine.values.Mutability;
+import dev.earshot.specs.engine.values.ProcessBoundary;
+import dev.earshot.specs.engine.values.Shape;
+import dev.earshot.specs.engine.values.TotalOrderCheck;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,7 +71,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Inputs inputs;
     private final TotalOrderCheck order;
     /** Null if nothing needs to be copied. */
-    private final StateIsolation ownership;
+    private final ProcessBoundary boundary;
 
     private final Spec<P> spec;
     private final boolean altered;
@@ -94,7 +94,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /** The size of the last group that the constraints allowed; each of its members asks again. */
     private volatile int lastAllowed;
     /** Made on first use; a race only makes it twice. */
-    private volatile MessageTypes.Resolved messages;
+    private volatile Class<?>[] messageClasses;
     /** Judged on first use; a race only judges it twice. */
     volatile ClaimCoverage coverage;
 
@@ -133,9 +133,10 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
         this.order = new TotalOrderCheck(type);
-        this.ownership = fields.ownership(type, scope, rounds);
         this.spec = new Spec<>(rounds, RoundOrder.of(sample));
         this.whole = SequencePart.of(sample);
+        this.boundary = fields.boundary(type, exchange());
+        fields.refuseChangeableConstants(sample);
         this.parts = whole.isSequence() ? List.of(part(SequenceSide.FIRST), part(SequenceSide.SECOND)) : List.of();
         this.hasClaimsOfClass = specification
                 .map(it -> it instanceof SameClaims<?> same && same.original().hasClaimsOfClass)
@@ -153,15 +154,37 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         for (Claim<P> claim : spec.claims()) {
             claim.after().forEach(this::indexOf);
             Object code = claim instanceof Claim.OfPair<P> pair ? pair.claim() : ((Claim.OfState<P>) claim).claim();
-            if (ownership != null && code.getClass().getEnclosingClass() == Consensus.class) {
-                ownership.requireEqualCopies(claim.name());
+            if (code.getClass().getEnclosingClass() == Consensus.class) {
+                requireEqualCopiesOfOutputs(claim.name());
             }
-            if (Content.changeable(code) != null && !Snapshot.isConstant(code, type)) {
+            if (Mutability.changeablePart(code) != null && !Snapshot.isConstant(code, type)) {
                 remembering.put(claim.name(), code);
             }
         }
         spec.terminations().forEach(GoodPhases::links);
         this.telling = new Telling<>(this, this.shipped);
+    }
+
+    /** The parts of a sequence send its messages. */
+    private ProcessBoundary.Exchange exchange() {
+        List<Shape> messages = new ArrayList<>();
+        for (int place = 0; place < rounds.size() && !whole.isSequence(); place++) {
+            String round = "the messages of " + type.getName() + "." + roundNames.get(place);
+            messages.add(Shape.declared(scope.message(rounds.get(place)), scope, round));
+        }
+        return new ProcessBoundary.Exchange(
+                Shape.declared(scope.input(), scope, "the input of " + type.getName()),
+                Shape.declared(scope.output(), scope, "the output of " + type.getName()),
+                messages);
+    }
+
+    private void requireEqualCopiesOfOutputs(String claim) {
+        ValueType output = TypeResolver.of(type).output();
+        if (output.isMutable() && output.comparesIdentity()) {
+            throw new ProtocolException(
+                    "claim \"" + claim + "\" compares outputs of type " + output
+                            + ", whose equals compares identity, and each process has its own copy; use a List or a record of lists, or override equals");
+        }
     }
 
     private Protocol<?> part(SequenceSide side) {
@@ -496,52 +519,31 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /** A new process at its place in a group of n, not yet initialised. */
     public ProcessHost<P> host(int n, Pid id, Coordinators coordinators, Coins coins) {
         ProcessHost<P> host = ProcessHost.bind(maker.get(), n, id, coordinators, coins);
-        equip(host);
+        equip(host, UnaryOperator.identity());
         return host;
     }
 
     /**
-     * A deep copy of an output of the process, or the output itself if it cannot change.
+     * The same, but immutable values may nest to any depth. The hash of an algorithm's behaviour is stored, and must not
+     * depend on that limit.
      *
      * @hidden
      */
     @Internal
-    public Object copyOfOutput(Object output, P process) {
-        return ownership == null ? output : ownership.copy(output, process);
+    public ProcessHost<P> hostWithoutLimitOfDepth(int n, Pid id, Coordinators coordinators, Coins coins) {
+        ProcessHost<P> host = ProcessHost.bind(maker.get(), n, id, coordinators, coins);
+        equip(host, ProcessBoundary::withoutLimitOfDepth);
+        return host;
     }
 
-    /**
-     * Deep copies of the inputs. A value of a type parameter that no copy would equal is returned as it is.
-     *
-     * @hidden
-     */
-    @Internal
-    public List<?> copiesOfInputs(List<?> values) {
-        Object[] copies = values.toArray();
-        for (int p = 0; p < copies.length; p++) {
-            copies[p] = ownership == null ? equalCopy(copies[p]) : ownership.copy(copies[p], null);
-        }
-        return Arrays.asList(copies);
-    }
-
-    /** A value of a type parameter means what its {@code equals} says. One that has no equal copy stands for itself. */
-    private static Object equalCopy(Object value) {
-        try {
-            Object copy = DeepCopier.tree(value, null);
-            return Objects.equals(copy, value) ? copy : value;
-        } catch (ProtocolException uncopyable) {
-            return value;
-        }
-    }
-
-    private void equip(ProcessHost<?> host) {
-        if (ownership != null) {
-            ownership.enclose(host);
+    private void equip(ProcessHost<?> host, UnaryOperator<ProcessBoundary> variant) {
+        if (boundary != null) {
+            variant.apply(boundary).enclose(host);
         }
         if (!parts.isEmpty()) {
             List<ProcessHost<?>> hosts = SequenceDriver.equip(host.process(), parts.get(1).starter);
-            parts.get(0).equip(hosts.get(0));
-            parts.get(1).equip(hosts.get(1));
+            parts.get(0).equip(hosts.get(0), variant);
+            parts.get(1).equip(hosts.get(1), variant);
         }
     }
 
@@ -641,16 +643,11 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         return telling;
     }
 
-    boolean copies() {
-        return ownership != null
-                || (!parts.isEmpty() && (parts.get(0).copies() || parts.get(1).copies()));
-    }
-
-    MessageTypes.Resolved messages() {
-        if (messages == null) {
-            messages = new MessageTypes.Resolved(this);
+    Class<?>[] messageClasses() {
+        if (messageClasses == null) {
+            messageClasses = MessageTypes.erased(this);
         }
-        return messages;
+        return messageClasses;
     }
 
     /** Where each round has values of type variables; a race only finds them twice. */
@@ -666,7 +663,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * its specification captures none, and it uses no library besides the JDK and Earshot.
      */
     public boolean sharesNothing() {
-        return remembering.isEmpty() && Content.changeable(conditions()) == null && SharedState.isAbsent(type);
+        return remembering.isEmpty() && Mutability.changeablePart(conditions()) == null && SharedState.isAbsent(type);
     }
 
     /** The code of the premises and of the terminations. */
@@ -738,13 +735,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public void requireGiven(List<?> inputs) {
         for (int p = 0; p < inputs.size(); p++) {
-            boolean missing = inputs.get(p) == null && this.inputs.type() != Void.class;
-            if (missing || Content.namesBeyond(inputs.get(p), inputs.size())) {
-                throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))
-                        + ", is " + (missing ? "missing" : "about a process outside p0..p" + (inputs.size() - 1))
-                        + "; the claims do not cover such runs");
-            }
-            this.inputs.requireNoNull(inputs.get(p));
+            this.inputs.require(inputs.get(p), p, inputs.size());
         }
         requireOrdered(inputs);
         givenBrokenBy(inputs).ifPresent(broken -> {

@@ -17,12 +17,12 @@ final class SavedStates {
      * @param last its state at the start of the round {@code since}, which it did not execute
      * @param deaf where it has come without hearing anybody, at the start of the round {@code deafUntil}
      */
-    record Stopped(LocalState last, int since, LocalState deaf, int deafUntil) {}
+    record Stopped(StateKey last, int since, StateKey deaf, int deafUntil) {}
 
     final int round;
-    final LocalState[] initial;
+    final StateKey[] initial;
     /** A stopped process has the state of its listener here. */
-    final LocalState[] now;
+    final StateKey[] now;
     /** Null where a process runs. */
     final @Nullable Stopped[] stopped;
 
@@ -34,8 +34,8 @@ final class SavedStates {
 
     SavedStates(
             int round,
-            LocalState[] initial,
-            LocalState[] now,
+            StateKey[] initial,
+            StateKey[] now,
             @Nullable Stopped[] stopped,
             boolean isDeafnessAllowed,
             Optional<?>[] outputs) {
@@ -45,8 +45,7 @@ final class SavedStates {
         this.stopped = stopped;
         this.isDeafnessAllowed = isDeafnessAllowed;
         this.outputs = outputs;
-        this.hash =
-                31 * (31 * (31 * round + LocalState.hash(initial)) + LocalState.hash(now)) + LocalState.hash(stopped);
+        this.hash = 31 * (31 * (31 * round + StateKey.hash(initial)) + StateKey.hash(now)) + StateKey.hash(stopped);
     }
 
     @Override

@@ -155,7 +155,7 @@ public final class Scenario<P extends RoundProcess<?, ?>> {
     public Scenario<P> assertOutput(int process, Object expected) {
         Optional<?> output = output(process);
         return require(
-                output.isPresent() && Content.same(output.get(), expected),
+                output.isPresent() && !Content.differ(output.get(), expected),
                 () -> "p" + process + " should have the output " + StateFields.show(expected) + ", but has "
                         + output.map(StateFields::show).orElse("none"));
     }

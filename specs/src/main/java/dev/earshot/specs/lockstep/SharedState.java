@@ -3,6 +3,7 @@ package dev.earshot.specs.lockstep;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.engine.loading.ClassOrigin;
 import dev.earshot.specs.engine.output.Loggers;
+import dev.earshot.specs.engine.values.Mutability;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -96,7 +97,9 @@ final class SharedState {
         if (Loggers.isFromFactory(field, value)) {
             return false;
         }
-        return value instanceof Enum<?> ? !Content.isImmutable(value.getClass()) : Content.changeable(value) != null;
+        return value instanceof Enum<?> constant
+                ? Mutability.hasState(constant)
+                : Mutability.changeablePart(value) != null;
     }
 
     /** Records any change. Call this often enough that no change can be undone unnoticed. */

@@ -1,5 +1,6 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.engine.values.Shape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -13,7 +14,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,6 @@ final class Snapshot {
             OptionalDouble.class,
             OptionalInt.class,
             OptionalLong.class,
-            Path.class,
             StringJoiner.class,
             StringWriter.class,
             VarHandle.class);
@@ -96,7 +95,7 @@ final class Snapshot {
     }
 
     private void add(Object value) throws IOException {
-        if (Content.isLeaf(value)) {
+        if (value == null || Shape.kindOf(value.getClass()) == Shape.Kind.ATOM && !(value instanceof Enum<?>)) {
             held.add(value);
             return;
         }
@@ -173,8 +172,7 @@ final class Snapshot {
     /** Whether it has, or is assumed to have, no state that code can observe. */
     private boolean isFixed(Object value) {
         Class<?> type = value.getClass();
-        return type == Object.class
-                || !CodeIdentity.isOfJdk(type) && !CodeIdentity.isBeside(home, type)
+        return !CodeIdentity.isOfJdk(type) && !CodeIdentity.isBeside(home, type)
                 || type.isHidden() && type.getDeclaredFields().length == 0
                 || value instanceof Logger
                 || value instanceof System.Logger;

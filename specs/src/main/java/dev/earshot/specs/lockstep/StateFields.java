@@ -4,31 +4,32 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.loading.RoundFieldCheck;
 import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.engine.parts.SequenceSide;
-import dev.earshot.specs.engine.types.StringLikeType;
 import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.engine.values.ContentOrder;
-import dev.earshot.specs.engine.values.DeepCopier;
+import dev.earshot.specs.engine.values.Mutability;
+import dev.earshot.specs.engine.values.ProcessBoundary;
+import dev.earshot.specs.engine.values.Shape;
 import dev.earshot.specs.engine.values.StableValueText;
+import dev.earshot.specs.engine.values.StateAliases;
 import dev.earshot.specs.engine.values.StateIsolation;
 import dev.earshot.specs.sequence.Sequence;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,10 +42,15 @@ public final class StateFields<P> {
     /** States are read field by field this often, which costs about as much as making the {@link #reader}. */
     static final int READS_BEFORE_READER = 20_000;
 
+    /** The text of a value has at most so many collections, arrays and objects. */
+    private static final int MOST_SHOWN = 100_000;
+
     private final List<Field> fields;
     private final StateField[] slots;
-    /** The state fields and final fields whose types do not guarantee immutability. */
-    private final StateField[] open;
+    /** The final fields that are no state. */
+    private final StateField[] constants;
+    /** The state fields that hold values of type variables. */
+    private final Uncopied[] uncopied;
 
     /** Copies all fields in one call, which compiles to plain moves. Made on first use; a race only makes it twice. */
     private MethodHandle copier;
@@ -54,7 +60,7 @@ public final class StateFields<P> {
 
     private int reads;
 
-    /** Null if the types of all fields are immutable. */
+    /** Null if the shapes of all fields are fixed. */
     private final StateIsolation ownership;
 
     /** Null unless the process is a sequence, whose state is that of its parts. */
@@ -62,11 +68,14 @@ public final class StateFields<P> {
 
     private final StateFields<Object> second;
 
+    private record Uncopied(StateField slot, ValueType type) {}
+
     private StateFields(StateFields<Object> first, StateFields<Object> second) {
         this.first = first;
         this.second = second;
         this.ownership = null;
-        this.open = new StateField[0];
+        this.constants = new StateField[0];
+        this.uncopied = new Uncopied[0];
         this.slots = Stream.concat(
                         Stream.of(first.slots).map(it -> it.in(SequenceSide.FIRST)),
                         Stream.of(second.slots).map(it -> it.in(SequenceSide.SECOND)))
@@ -77,15 +86,26 @@ public final class StateFields<P> {
     private StateFields(Class<?> type, TypeResolver scope, List<Field> fields, List<Field> constants) {
         this.first = null;
         this.second = null;
-        this.ownership = fields.stream().anyMatch(field -> scope.field(field).isMutable())
-                ? new StateIsolation(type, fields)
-                : null;
         this.fields = List.copyOf(fields);
         this.slots = fields.stream().map(StateField::new).toArray(StateField[]::new);
-        this.open = Stream.concat(fields.stream(), constants.stream())
-                .filter(field -> !Content.isImmutable(field.getType()))
+        List<Shape> shapes = fields.stream().map(field -> shape(field, scope)).toList();
+        this.ownership = shapes.stream().allMatch(Shape::isFixed) ? null : new StateIsolation(type, fields, shapes);
+        this.constants = constants.stream()
+                .filter(field -> !field.getType().isPrimitive())
                 .map(StateField::new)
                 .toArray(StateField[]::new);
+        List<Uncopied> shared = new ArrayList<>();
+        for (int f = 0; f < slots.length; f++) {
+            ValueType declared = scope.field(fields.get(f));
+            if (TypePath.of(declared).firstNamed(scope::isOpaque).isPresent()) {
+                shared.add(new Uncopied(slots[f], declared));
+            }
+        }
+        this.uncopied = shared.toArray(Uncopied[]::new);
+    }
+
+    private static Shape shape(Field field, TypeResolver scope) {
+        return Shape.declared(scope.field(field), scope, named(field));
     }
 
     /**
@@ -107,7 +127,7 @@ public final class StateFields<P> {
                 if (isOfCompiler(field) || RoundFieldCheck.holdsRounds(field)) {
                     continue;
                 }
-                refuseShareable(field);
+                refuseShareable(field, scope);
                 if (Modifier.isStatic(field.getModifiers())) {
                     continue;
                 }
@@ -161,12 +181,35 @@ public final class StateFields<P> {
         of((Class<RoundProcess<?, ?>>) type);
     }
 
-    /** What copies the values of a process with this state and these rounds; null if none is mutable. */
-    StateIsolation ownership(Class<?> type, TypeResolver scope, List<Class<?>> rounds) {
-        if (ownership != null) {
-            return ownership;
+    /** What separates processes with this state that exchange such values; null if all shapes are fixed. */
+    ProcessBoundary boundary(Class<?> type, ProcessBoundary.Exchange exchange) {
+        if (ownership == null && exchange.isFixed()) {
+            return null;
         }
-        return scope.exchangesMutable(rounds) ? new StateIsolation(type, List.of()) : null;
+        return new ProcessBoundary(
+                type, ownership == null ? new StateIsolation(type, List.of(), List.of()) : ownership, exchange);
+    }
+
+    /**
+     * Whether a state can hold a mutable object, other than in the value of a type variable.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isMutable() {
+        return first == null ? ownership != null && ownership.isMutable() : first.isMutable() || second.isMutable();
+    }
+
+    /**
+     * Whether the state is so simple that bytes can hold it, if they can hold any value of its types.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isPlain(P process) {
+        return first == null
+                ? ownership == null || ownership.isPlain(process)
+                : first.isPlain(SequenceSide.FIRST.of(process)) && second.isPlain(SequenceSide.SECOND.of(process));
     }
 
     /**
@@ -177,7 +220,7 @@ public final class StateFields<P> {
         return field.isSynthetic() && !field.getName().startsWith("val$");
     }
 
-    private static void refuseShareable(Field field) {
+    private static void refuseShareable(Field field, TypeResolver scope) {
         int modifiers = field.getModifiers();
         if (Modifier.isStatic(modifiers)) {
             if (!Modifier.isFinal(modifiers)) {
@@ -194,15 +237,14 @@ public final class StateFields<P> {
         }
         if (field.isSynthetic() && ValueType.of(field.getGenericType()).isMutable()) {
             // a captured variable belongs to the code around the class
-            throw shareable(field, field.getType().getTypeName());
+            throw Shape.shareable(named(field), field.getType().getTypeName());
         }
         if (field.getType() == Comparator.class) {
             throw new ProtocolException(
                     named(field) + " is a comparator, which no state can hold; return it from a static method");
         }
-        String obstacle = obstacle(field.getGenericType());
-        if (obstacle != null) {
-            throw shareable(field, obstacle);
+        if (!isState(field)) {
+            shape(field, scope);
         }
     }
 
@@ -214,62 +256,50 @@ public final class StateFields<P> {
         int modifiers = field.getModifiers();
         return !Modifier.isFinal(modifiers)
                 || (!Modifier.isStatic(modifiers)
-                        && (obstacle(field.getGenericType()) != null
-                                || Content.changeable(Snapshot.read(field, round)) != null));
+                        && (!Shape.exists(ValueType.of(field.getGenericType()))
+                                || Mutability.changeablePart(Snapshot.read(field, round)) != null));
     }
 
-    private static ProtocolException shareable(Field field, String obstacle) {
-        return new ProtocolException(
-                named(field) + ": " + obstacle
-                        + " could be shared between processes or states; use numbers, strings, enums, Pid, PidSet, the algorithm's"
-                        + " value type, or a declared record, helper class, array, List, Set, Map, Optional, PidMap or Slots of these");
+    /** Refuses a constant that could be changed from elsewhere; a type variable or a subclass can hide that. */
+    void refuseChangeableConstants(P process) {
+        for (StateField slot : constants) {
+            Object found = Mutability.changeablePart(slot.get(process));
+            if (found != null && !Loggers.isFromFactory(slot.field(), found)) {
+                throw shareable(slot, found);
+            }
+        }
+    }
+
+    private static ProtocolException shareable(StateField slot, Object found) {
+        return Shape.shareable(
+                named(slot.field()), "a value of " + found.getClass().getTypeName());
     }
 
     /**
-     * Refuses a field's value if it could be changed from elsewhere: a type variable, a raw type or an unchecked cast
-     * can hide that from {@link #of}.
+     * The refusal of a value of a type variable that can change, if the state holds one. That is right for a run whose
+     * inputs have none: an unchecked cast has made it then, and nothing copies it.
      *
-     * @throws ProtocolException if a value is not known to be immutable
+     * @hidden
      */
-    void refuseShareable(P process) {
+    @Internal
+    public Optional<ProtocolException> changeableOfVariable(P process) {
         if (first != null) {
-            first.refuseShareable(SequenceSide.FIRST.of(process));
-            second.refuseShareable(SequenceSide.SECOND.of(process));
+            return first.changeableOfVariable(SequenceSide.FIRST.of(process))
+                    .or(() -> second.changeableOfVariable(SequenceSide.SECOND.of(process)));
         }
-        for (StateField slot : open) {
-            if (ownership != null && fields.contains(slot.field())) {
-                Object value = slot.get(process);
-                CompositeValues.any(value == null || DeepCopier.isFlat(value) ? null : value, part -> {
-                    if (!CompositeValues.isComposite(part) && Content.changeable(part) != null) {
-                        throw shareable(
-                                slot.field(), "a value of " + part.getClass().getTypeName());
-                    }
-                    return false;
-                });
+        for (Uncopied field : uncopied) {
+            Object value = field.slot.get(process);
+            if (Mutability.changeablePart(value) == null) {
                 continue;
             }
-            Object found = Content.changeable(slot.get(process));
-            if (found != null && !Loggers.isFromFactory(slot.field(), found)) {
-                throw shareable(slot.field(), "a value of " + found.getClass().getTypeName());
+            List<Object> found = new ArrayList<>();
+            CompositeValues.forEachOfVariable(field.type, value, (variable, it) -> found.add(it));
+            Object changeable = Mutability.changeablePart(List.copyOf(found));
+            if (changeable != null) {
+                return Optional.of(shareable(field.slot, changeable));
             }
         }
-    }
-
-    /** The name of the type that is neither immutable nor can be copied, or null. */
-    static String obstacle(Type type) {
-        return TypePath.of(ValueType.of(type))
-                .firstNamed(StateFields::mayChange)
-                .map(place -> place.type().raw().getTypeName())
-                .orElse(null);
-    }
-
-    private static boolean mayChange(ValueType type) {
-        return switch (type.kind()) {
-            case VOID -> true;
-            case OTHER ->
-                type.raw() != Comparable.class && StringLikeType.of(type.raw()).isEmpty();
-            default -> false;
-        };
+        return Optional.empty();
     }
 
     static String named(Field field) {
@@ -297,14 +327,20 @@ public final class StateFields<P> {
         return ownership == null ? held(process) : ownership.snapshot(process);
     }
 
-    private Object[] held(P process) {
+    /**
+     * The values of the fields themselves, which the caller must neither change nor keep.
+     *
+     * @hidden
+     */
+    @Internal
+    public Object[] held(P process) {
         Object[] values = new Object[slots.length];
         MethodHandle all = reader;
         if (all == null) {
             for (int i = 0; i < values.length; i++) {
                 values[i] = slots[i].get(process);
             }
-            if (++reads >= READS_BEFORE_READER) {
+            if (first == null && ++reads >= READS_BEFORE_READER) {
                 reader = reader(0, slots.length);
             }
             return values;
@@ -394,24 +430,29 @@ public final class StateFields<P> {
                 return Optional.of(slot.name());
             }
         }
-        return Optional.empty();
+        boolean mayAlias = first == null ? ownership != null && ownership.mayAlias() : isMutable();
+        return mayAlias ? firstOtherAlias(held(left), held(right)) : Optional.empty();
+    }
+
+    /** The first field up to which two states of the same content differ in their aliases. */
+    private Optional<String> firstOtherAlias(Object[] left, Object[] right) {
+        int same = left.length;
+        while (!StateAliases.pattern(Arrays.copyOf(left, same))
+                .equals(StateAliases.pattern(Arrays.copyOf(right, same)))) {
+            same--;
+        }
+        return same == left.length ? Optional.empty() : Optional.of(slots[same].name());
     }
 
     /** The first field whose content is known to differ from the corresponding given value. */
     public Optional<String> firstDifference(P process, Object[] values) {
-        if (first != null) {
-            return first.firstDifference(SequenceSide.FIRST.of(process), values)
-                    .map(name -> "first." + name)
-                    .or(() -> second.firstDifference(SequenceSide.SECOND.of(process), ofSecond(values))
-                            .map(name -> "second." + name));
-        }
         Object[] now = held(process);
         for (int i = 0; i < now.length; i++) {
             if (now[i] != values[i]
                     && !CompositeValues.areClones(now[i], values[i])
                     && (Content.differ(now[i], values[i])
-                            || ownership != null && ContentOrder.compare(now[i], values[i]) != 0)) {
-                return Optional.of(slots[i].field().getName());
+                            || isMutable() && ContentOrder.compare(now[i], values[i]) != 0)) {
+                return Optional.of(slots[i].name());
             }
         }
         return Optional.empty();
@@ -440,17 +481,22 @@ public final class StateFields<P> {
      * throws, the text shows the exception.
      */
     public static String show(Object value) {
-        if (value instanceof Optional<?> option) {
-            return option.map(StateFields::show).orElse("-");
-        }
-        if (value instanceof PidMap<?> map) {
-            return map.values().stream().map(StateFields::show).collect(Collectors.joining(",", "[", "]"));
-        }
+        return show(value, 0, new int[1]);
+    }
+
+    /** @param shown how many composite values the text has so far, which ends it if a value holds itself */
+    private static String show(Object value, int depth, int[] shown) {
         if (value == null) {
             return "-";
         }
+        if (StableValueText.isShownByParts(value)) {
+            return depth >= CompositeValues.DEEPEST_WITH_VARIABLES || ++shown[0] > MOST_SHOWN
+                    ? "…"
+                    : StableValueText.byParts(
+                            value, value instanceof PidMap<?> ? "," : ", ", part -> show(part, depth + 1, shown));
+        }
         try {
-            return StableValueText.of(value, StateFields::show);
+            return String.valueOf(value.toString());
         } catch (Throwable e) {
             Thrown.refuseOfMachine(e);
             return value.getClass().getSimpleName() + "(its toString() threw "

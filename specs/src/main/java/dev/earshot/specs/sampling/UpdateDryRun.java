@@ -5,9 +5,9 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.Thrown;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +64,6 @@ final class UpdateDryRun<P extends RoundProcess<?, ?>> {
             Thrown.refuseOfMachine(e);
             return Throwable.class;
         }
-        return Content.keys(protocol.fields().values(host.process()));
+        return StateKey.of(protocol.fields().values(host.process()));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.engine.values.Mutability;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -163,7 +164,7 @@ class ContentTest {
                 Duration.ZERO,
                 LocalDate.EPOCH,
                 URI.create("a:b"))) {
-            assertThat(Content.changeable(fixed)).as("%s", fixed).isNull();
+            assertThat(Mutability.changeablePart(fixed)).as("%s", fixed).isNull();
         }
         for (Object open : List.of(
                 array,
@@ -173,15 +174,15 @@ class ContentTest {
                 Set.of(array),
                 Map.of(1, List.of(array)),
                 Map.of(array, 1, 2, 3))) {
-            assertThat(Content.changeable(open)).as("%s", open).isSameAs(array);
+            assertThat(Mutability.changeablePart(open)).as("%s", open).isSameAs(array);
         }
-        assertThat(Content.changeable(new Ring())).as("leads to itself").isNull();
+        assertThat(Mutability.changeablePart(new Ring())).as("leads to itself").isNull();
     }
 
     @Test
     void what_is_not_known_to_be_immutable_is_refused() {
         assertThatThrownBy(() -> Content.key(new Numbers(1)))
-                .hasMessageContaining("is a java.util.HashSet, which is not known to be immutable");
+                .hasMessageContaining("Numbers in a state or a message is not known to be immutable");
 
         assertThatThrownBy(() -> Content.key(new Itself())).hasMessageContaining("does not override equals");
 
@@ -190,7 +191,7 @@ class ContentTest {
         assertThatThrownBy(() -> Content.key(Counter.ONLY))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("a value of " + Counter.class.getName()
-                        + " in a state or a message has a field that is not final, count, so states cannot be"
+                        + " in a state or a message has a field that is not final, so states cannot be"
                         + " compared by value; use primitives, boxed numbers, enums, strings, Pid, PidSet,"
                         + " Optional, and records, arrays and collections of these");
     }
@@ -232,7 +233,7 @@ class ContentTest {
     void an_object_that_leads_to_itself_has_no_end() {
         assertThatThrownBy(() -> Content.key(new Ring()))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("is inside 256 others, perhaps in itself");
+                .hasMessageContaining("is nested deeper than 256, perhaps in itself");
         assertThat(Content.differ(new Ring(), new Ring())).isFalse();
     }
 
@@ -263,8 +264,7 @@ class ContentTest {
                 List.of(), List.of(1), List.of(1, 2, 3), List.of(1, 2, 3, 4).subList(0, 3), Collections.nCopies(2, 1));
 
         for (List<Integer> list : lists) {
-            assertThat(Content.same(list, List.copyOf(list)))
-                    .isEqualTo(list.getClass() == List.copyOf(list).getClass());
+            assertThat(Content.same(list, List.copyOf(list))).isEqualTo(!list.equals(List.of(1, 1)));
             assertThat(Content.key(list)).isEqualTo(Content.key(list));
         }
         assertThat(Content.same(List.of(1, 2, 3), Stream.of(1, 2, 3).toList()))

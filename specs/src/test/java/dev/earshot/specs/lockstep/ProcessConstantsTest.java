@@ -11,6 +11,7 @@ import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +94,23 @@ class ProcessConstantsTest {
                 .allSatisfy(it -> assertThat(it.identity()).isEqualTo(CodeIdentity.of(Holder.class)));
     }
 
+    static final class Leasing extends StateFieldsTest.Plain<Integer> {
+        final Optional<Duration> lease;
+
+        Leasing(Duration lease) {
+            this.lease = Optional.of(lease);
+        }
+    }
+
+    @Test
+    void a_constant_of_a_declared_atom_counts_by_its_value() {
+        assertThat(Stream.of(1, 2, 1)
+                        .map(it -> Protocol.of(() -> new Leasing(Duration.ofSeconds(it)))
+                                .identity())
+                        .distinct())
+                .hasSize(2);
+    }
+
     @Test
     void each_other_value_gives_another_hash_and_an_equal_one_the_same() {
         IntSupplier one = () -> 1;
@@ -109,7 +127,7 @@ class ProcessConstantsTest {
                 Set.of("a", "b"),
                 Optional.of(1),
                 List.of(1),
-                new int[] {1},
+                List.of(1, 1),
                 new Secretive(1),
                 new Secretive(2),
                 constant(1),

@@ -13,6 +13,7 @@ import dev.earshot.specs.toy.ToyFloodMin;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyOneThirdRule;
 import dev.earshot.specs.toy.ToyUniformVoting;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -228,7 +229,7 @@ class ProtocolTest {
         assertThat(Protocol.of(Painting::new).inputs().domain(5)).containsExactly(StateFieldsTest.Colour.RED);
     }
 
-    static final class Listing extends StateFieldsTest.Plain<List<Thread>> {}
+    static final class Listing extends StateFieldsTest.Plain<List<Duration>> {}
 
     record Place(Optional<Boolean> free, Pid owner) {}
 
@@ -281,7 +282,7 @@ class ProtocolTest {
         assertUnreadable(Protocol.of(Listing::new).inputs(), "1", "input \"1\" is not a List");
         assertThatThrownBy(() -> Protocol.of(Listing::new).inputs().domain(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("inputs are of type java.lang.Thread, whose values cannot be enumerated;"
+                .hasMessage("inputs are of type java.time.Duration, whose values cannot be enumerated;"
                         + " making them up takes booleans, whole numbers, enums, processes, the algorithm's"
                         + " values, and records, options and collections of these");
         assertThatThrownBy(() -> truths.domain(0))

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SavedCutTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Lockstep       | protocol hosts messages slots earlier initial before now all aliveQuery first shared coordinators real stopped lost alive round hasSent commonCoin interceptor
+            Lockstep       | protocol hosts messages slots earlier initial before now all aliveQuery first shared coordinators entered asEntered real stopped lost alive round hasSent commonCoin interceptor
             ObservedStates | run protocol coordinators coins last deaf results heard isDeafnessAllowed revoked hasTossed
             GoodPhaseWatch | protocol watched goesOn completed justEnded underWay
             ClaimWatch     | protocol claims reached held

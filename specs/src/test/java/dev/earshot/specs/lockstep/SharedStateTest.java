@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.earshot.specs.Consensus;
-import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.ProtocolException;
@@ -429,13 +428,10 @@ class SharedStateTest {
     }
 
     @Test
-    void a_receiver_must_not_change_a_message_that_cannot_be_copied() {
-        Lockstep<Scribbling> run = Lockstep.start(Protocol.of(Scribbling::new), List.of(1, 2));
-        run.step(HeardOfSets.complete(2));
-
-        assertThatThrownBy(() -> run.step(HeardOfSets.complete(2)))
+    void a_message_that_cannot_be_copied_is_refused_when_its_class_is_loaded() {
+        assertThatThrownBy(() -> Protocol.of(Scribbling::new))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("Scribbling.Write.update of p0 changed a message of type " + Note.class.getName()
-                        + ", which other processes may also receive; messages are immutable: change a copy");
+                .hasMessageStartingWith("the messages of " + Scribbling.class.getName()
+                        + ".Write: java.lang.StringBuilder could be shared between processes or states");
     }
 }

@@ -14,6 +14,7 @@ import dev.earshot.specs.RoundProcess;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -255,12 +256,12 @@ class StateFieldsTest {
         Loose loose;
     }
 
-    static final class WithObject extends Plain<Integer> {
-        Object anything;
+    static final class WithFunction extends Plain<Integer> {
+        Supplier<Integer> next;
     }
 
-    static final class WithWildcard extends Plain<Integer> {
-        Optional<?> anything;
+    static final class WithEntry extends Plain<Integer> {
+        Optional<Map.Entry<Integer, Integer>> last;
     }
 
     private record Refused(Class<?> type, String message) {
@@ -287,8 +288,8 @@ class StateFieldsTest {
                 shareable(WithNestedRecord.class, "holder", "java.lang.StringBuilder"),
                 shareable(WithMutableRecord.class, "pair", "java.lang.StringBuilder"),
                 shareable(WithLooseAlternative.class, "loose", "java.lang.StringBuilder"),
-                shareable(WithObject.class, "anything", "java.lang.Object"),
-                shareable(WithWildcard.class, "anything", "java.lang.Object"),
+                shareable(WithFunction.class, "next", "java.util.function.Supplier"),
+                shareable(WithEntry.class, "last", "java.util.Map$Entry"),
                 new Refused(
                         WithStatic.class,
                         "field count of " + WithStatic.class.getName()
@@ -399,13 +400,32 @@ class StateFieldsTest {
         }
     }
 
-    static final class Polluted extends Plain<Integer> {
-        Optional<Integer> x;
+    /** Its inputs are numbers, and it makes another value of its type variable. */
+    static final class Polluted<V> extends RoundProcess<V, V> {
+        Optional<V> x = Optional.empty();
 
         @Override
-        @SuppressWarnings("unchecked")
-        protected void init(Integer input) {
-            x = (Optional<Integer>) (Optional<?>) Optional.of(new int[] {input});
+        protected void init(V input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Forge());
+        }
+
+        @Override
+        protected Optional<V> output() {
+            return Optional.empty();
+        }
+
+        final class Forge extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            @SuppressWarnings("unchecked")
+            public void update(Mailbox<Integer> in) {
+                x = Optional.of((V) new int[1]);
+            }
         }
     }
 
@@ -430,11 +450,24 @@ class StateFieldsTest {
 
     @Test
     void a_value_that_could_be_shared_is_refused_where_its_type_says_nothing() {
-        assertShareable(HoldsArray::new, "x", Open.class, "int[]");
-        assertShareable(TurnsMutable::new, "x", Open.class, "java.lang.StringBuilder");
         assertShareable(SharesConstant::new, "constant", Open.class, "int[]");
-        assertShareable(Raw::new, "box", Raw.class, "int[]");
-        assertShareable(Polluted::new, "x", Polluted.class, "int[]");
+        assertShareable(Polluted<Integer>::new, "x", Polluted.class, "int[]");
+        assertThatThrownBy(() -> Lockstep.start(Protocol.of(TurnsMutable::new), List.of(1, 1))
+                        .step(HeardOfSets.complete(2)))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContainingAll("field x of", "holds a java.lang.StringBuilder, which cannot be copied");
+    }
+
+    @Test
+    void a_mutable_value_is_copied_where_its_type_says_nothing() {
+        Lockstep<HoldsArray> open = Lockstep.start(Protocol.of(HoldsArray::new), List.of(1));
+        Lockstep<Raw> raw = Lockstep.start(Protocol.of(Raw::new), List.of(1));
+
+        ((int[]) open.now().at(Pid.of(0)).x)[0]++;
+        ((int[]) raw.now().at(Pid.of(0)).box.value())[0]++;
+
+        assertThat((int[]) open.initial().at(Pid.of(0)).x).containsExactly(1);
+        assertThat((int[]) raw.initial().at(Pid.of(0)).box.value()).containsExactly(1);
     }
 
     @Test

@@ -2,9 +2,12 @@ package dev.earshot.verifier.bytecode;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.iteration.CollectionOwnership;
 import dev.earshot.verifier.bytecode.purity.Purity;
+import dev.earshot.verifier.bytecode.values.DatumParts;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
@@ -51,9 +54,30 @@ final class Output {
                     .require(code);
             return Optional.empty();
         }
+        Datum output = value.get().target().datum();
+        if (output != null) {
+            refuseOwnEquals(output);
+            CollectionOwnership.refuseSublists(output, "put out", machine.refusals);
+        }
         isEmpty &= value.get() instanceof Val.Poison
                 || (value.get().datum() instanceof Datum.Maybe maybe && maybe.present() == Literal.FALSE);
         return Optional.of(List.copyOf(target.defined));
+    }
+
+    /** Proofs about told results and first outputs take equal outputs for the same. */
+    private void refuseOwnEquals(Datum output) {
+        DatumParts.all(output)
+                .filter(Datum.Product.class::isInstance)
+                .map(part -> ((Datum.Product) part).type())
+                .filter(held -> held.isRecord() && !Equality.isStructural(held))
+                .forEach(held -> machine.refusals.add(
+                        machine.files
+                                .code(held, "equals", "(Ljava/lang/Object;)Z")
+                                .start(),
+                        "the output holds a " + held.getSimpleName()
+                                + ", which has its own equals, so equal outputs could differ;"
+                                + " remove that equals, and leave out of the output what it ignores",
+                        "equals"));
     }
 
     /** Reads the code again, and keeps the reasons why that fails. {@link Purity} does not follow calls into parts. */

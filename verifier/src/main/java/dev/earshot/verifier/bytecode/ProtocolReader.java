@@ -18,6 +18,7 @@ import dev.earshot.verifier.bytecode.interpretation.Constants;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.iteration.CollectionOwnership;
 import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.iteration.MailboxOperatorFactory;
 import dev.earshot.verifier.bytecode.printing.PrintReader;
@@ -384,6 +385,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 run(round.getClass(), "send", SEND, List.of(machine.constants.of(round), Val.Given.OUTBOX), sending);
         Term sends = Numbers.term(sending.get(StackFrame.Sent.ADDRESSED));
         Datum message = sending.get(StackFrame.Sent.MESSAGE).datum();
+        if (message != null) {
+            CollectionOwnership.refuseSublists(message, "sent", machine.refusals);
+        }
         if (message == null && machine.refusals.all().isEmpty()) {
             throw new Unreadable("what round " + name + " sends is not data in every case");
         }

@@ -116,13 +116,7 @@ class ObjectsTest {
     }
 
     static Stream<Arguments> changing() {
-        return Stream.of(
-                Arguments.of(
-                        Protocol.of(SendsBag::new),
-                        Bag.class,
-                        "is a java.util.ArrayList, which is not known to be immutable"),
-                Arguments.of(Protocol.of(SendsLamp::new), Lamp.class, "has a field that is not final, lit"),
-                Arguments.of(Protocol.of(SendsRing::new), Ring.class, "is inside 256 others, perhaps in itself"));
+        return Stream.of(Arguments.of(Protocol.of(SendsLamp::new), Lamp.class, "has a field that is not final"));
     }
 
     @ParameterizedTest
@@ -137,6 +131,17 @@ class ObjectsTest {
     }
 
     @Test
+    void neither_is_a_collection_of_the_author_or_an_object_inside_itself() {
+        assertThatThrownBy(() -> Protocol.of(SendsBag::new))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageStartingWith("the messages of " + SendsBag.class.getName() + ".Exchange: "
+                        + Bag.class.getName() + " could be shared between processes");
+        assertThatThrownBy(() -> Explorer.explore(Protocol.of(SendsRing::new), ExplorationOptions.of(2)))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageStartingWith("a message of " + SendsRing.class.getName() + " holds a Ring inside itself");
+    }
+
+    @Test
     void a_mutable_value_is_copied_if_its_type_is_declared_and_refused_otherwise() {
         ExplorationOptions options = ExplorationOptions.of(2).withRounds(2);
 
@@ -147,8 +152,8 @@ class ObjectsTest {
         assertThat(Explorer.explore(overwriting, options))
                 .isInstanceOfAny(Exploration.Holds.class, Exploration.NotRefuted.class);
         assertThatThrownBy(() -> Explorer.explore(Protocol.of(KeepsAnything::new), options))
-                .hasMessage(
-                        "a value of java.util.ArrayList in a state or a message can change, and is not copied, since no declared type says so; declare it with its type, or use an immutable value");
+                .hasMessageStartingWith("field kept of " + KeepsAnything.class.getName()
+                        + ": a value of java.util.ArrayList could be shared between processes or states");
     }
 
     /** Can be changed by reflection only. */

@@ -79,7 +79,7 @@ class BallotsTest {
         assertThat(verdicts(spec -> spec.invariant("own", g -> g.forAll(p -> !p.decided() || p.decided(p.vote)))))
                 .contains("PROVED for all n own");
         assertThatThrownBy(() -> Protocol.of(Voter::new, spec -> {}).requireGiven(List.of(new Ballot(Vote.NO, null))))
-                .hasMessage("the input Ballot[vote=NO, friends=null] holds null;"
+                .hasMessage("the input of p0, Ballot[vote=NO, friends=null], holds null;"
                         + " the claims do not cover such runs, so use an Optional");
     }
 
@@ -97,7 +97,7 @@ class BallotsTest {
         String holding = whole.replaceFirst("\"vote\":\"NO\"", "\"vote\":" + NONE);
 
         assertThatThrownBy(() -> ItfFile.parse("run", missing).decode(protocol))
-                .hasMessageContaining("an input is missing");
+                .hasMessageContaining("the input of p0 is null");
         assertThatThrownBy(() -> ItfFile.parse("run", holding).decode(protocol)).hasMessageContaining("holds null");
     }
 

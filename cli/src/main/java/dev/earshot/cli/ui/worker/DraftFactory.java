@@ -79,7 +79,7 @@ final class DraftFactory {
                                 "'" + name + "' is a run of " + file.protocol()
                                         + ", which is not in the catalogue and not on --classpath; name its .java file too, or add its classes to --classpath"));
         Protocol<?> protocol = Protocols.make(type, file.parameters());
-        Recording recording = file.decode(protocol);
+        Recording recording = file.decode(protocol, classes.loader());
         ScheduleDraft draft = LoadedDraft.draft(protocol, recording.schedule());
         Optional<String> difference = difference(protocol, recording);
         if (difference.isPresent()) {

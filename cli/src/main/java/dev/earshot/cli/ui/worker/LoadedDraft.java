@@ -50,7 +50,7 @@ final class LoadedDraft {
         for (int p = 0; p < draft.n(); p++) {
             inputs.add(ValueText.parse(
                     draft.inputs().get(p), scope.input(), draft.n(), comparators(protocol), "the input of p" + p));
-            protocol.inputs().requireNoNull(inputs.get(p));
+            protocol.inputs().require(inputs.get(p), p, draft.n());
         }
         this.setup = new Schedule(
                 protocol.type().getName(),

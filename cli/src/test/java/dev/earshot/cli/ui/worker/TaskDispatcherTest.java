@@ -317,7 +317,7 @@ class TaskDispatcherTest {
         refused("hear&at=1&from=0", "the request has no field to");
         refused("size&n=65", "n is '65'; give a whole number from 1 to 64");
         refused("input&process=0&value=x", "the input of p0 cannot be 'x': expected an integer near character 1");
-        refused("input&process=0&value=-", "an input is missing; the claims do not cover such runs");
+        refused("input&process=0&value=-", "the input of p0 is null; the claims do not cover such runs");
         refused("parameter&name=f&value=1", "OneThirdRule has no parameter f; it has none");
         refused("field&process=0&field=0&value=1", "this run begins in the initial state; edit its inputs");
         refused(

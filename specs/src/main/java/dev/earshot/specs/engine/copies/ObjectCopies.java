@@ -7,9 +7,7 @@ import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.specs.engine.types.RecordReflection;
 import dev.earshot.specs.engine.values.CompositeValues;
-import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
+import dev.earshot.specs.engine.values.JdkReferenceWalker;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -107,21 +105,8 @@ public final class ObjectCopies {
     /** An empty {@code EnumSet} or {@code EnumMap} like this one, for the copy of its enum. */
     @SuppressWarnings({"rawtypes", "unchecked"})
     private Object emptyOfEnum(Object container) {
-        // an empty one has no constant to ask, but its serial form names the enum
-        List<Class> named = new ArrayList<>();
-        try (ObjectOutputStream form = new ObjectOutputStream(OutputStream.nullOutputStream()) {
-            @Override
-            protected void annotateClass(Class<?> type) {
-                if (type.isEnum()) {
-                    named.add(of(type));
-                }
-            }
-        }) {
-            form.writeObject(CompositeValues.like(container, NO_PARTS));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("the enum of " + container + " is not known", e);
-        }
-        return container instanceof EnumSet ? EnumSet.noneOf(named.get(0)) : new EnumMap(named.get(0));
+        Class named = of(JdkReferenceWalker.enumOf(container));
+        return container instanceof EnumSet ? EnumSet.noneOf(named) : new EnumMap(named);
     }
 
     /** One copy, in which aliases stay aliases. */

@@ -55,7 +55,7 @@ public final class ObjectReflection {
      * not that of an input, an output or a constant. Copies then give each receiver a new object, as a network does.
      */
     private static boolean hasLocalIdentity(Class<?> type) {
-        Class<?> process = type.getDeclaringClass();
+        Class<?> process = ValueKind.of(type) == ValueKind.OBJECT ? type.getDeclaringClass() : null;
         if (process == null
                 || !RoundProcess.class.isAssignableFrom(process)
                 || !ValueType.of(type).comparesIdentity()) {
@@ -88,18 +88,25 @@ public final class ObjectReflection {
      */
     static boolean accepts(Class<?> type) {
         boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-        if (isCollection || isOfJdk(type) || type.isHidden() || Modifier.isAbstract(type.getModifiers())) {
-            return false;
-        }
-        for (Class<?> c = type; c != Object.class; c = c.getSuperclass()) {
-            boolean isOfEngine = c == RoundProcess.class || c == Round.class || c == Mailbox.class;
-            if (isOfEngine
-                    || isOfJdk(c)
-                    || !c.getModule().isOpen(c.getPackageName(), ObjectReflection.class.getModule())) {
+        boolean isOfEngine = RoundProcess.class.isAssignableFrom(type)
+                || Round.class.isAssignableFrom(type)
+                || type == Mailbox.class;
+        return !isCollection
+                && !isOfEngine
+                && !type.isHidden()
+                && !Modifier.isAbstract(type.getModifiers())
+                && isReadable(type);
+    }
+
+    /** Whether the JDK adds no field to the objects of the class, and reflection can reach all others. */
+    public static boolean isReadable(Class<?> type) {
+        Class<?> c = type;
+        for (; !isOfJdk(c); c = c.getSuperclass()) {
+            if (!c.getModule().isOpen(c.getPackageName(), ObjectReflection.class.getModule())) {
                 return false;
             }
         }
-        return true;
+        return c != type && (c == Object.class || c == Record.class || c == Enum.class);
     }
 
     /** Whether the JDK defines the class. */
@@ -108,7 +115,7 @@ public final class ObjectReflection {
                 || ClassLoader.getPlatformClassLoader().equals(type.getClassLoader());
     }
 
-    /** The access to a class of {@link ValueKind#OBJECT}. */
+    /** The access to a class of {@link ValueKind#OBJECT}. Any other {@linkplain #isReadable readable} one can be taken apart. */
     public static ObjectReflection of(Class<?> type) {
         return KNOWN.get(type);
     }

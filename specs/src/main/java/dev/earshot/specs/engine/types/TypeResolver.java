@@ -8,12 +8,15 @@ import java.lang.reflect.TypeVariable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Resolves the types that a process class declares or inherits: of its fields, input, output and messages. */
 public final class TypeResolver {
+    private final Class<?> type;
     private final Map<TypeVariable<?>, ValueType> bindings;
 
     TypeResolver(Class<?> type, Map<TypeVariable<?>, ValueType> known) {
+        this.type = type;
         bindings = new HashMap<>(known);
         for (Class<?> c = type; c != null; c = c.getSuperclass()) {
             if (c.getGenericSuperclass() instanceof ParameterizedType generic) {
@@ -44,6 +47,21 @@ public final class TypeResolver {
     /** What a type variable of a superclass stands for. */
     public ValueType argument(TypeVariable<?> variable) {
         return ValueType.of(variable, bindings);
+    }
+
+    /**
+     * Whether it is a type variable of the algorithm, whose code can only compare such values and pass them on. A
+     * subclass of a raw type could make them, and another bound than {@code Comparable} could have methods that change
+     * them.
+     */
+    public boolean isOpaque(ValueType candidate) {
+        return candidate.kind() == ValueKind.VARIABLE
+                && candidate.variable().getGenericDeclaration() instanceof Class<?> owner
+                && RoundProcess.class.isAssignableFrom(owner)
+                && (owner == type || !owner.isAssignableFrom(type))
+                && Stream.of(candidate.variable().getBounds())
+                        .map(bound -> ValueType.of(bound).raw())
+                        .allMatch(bound -> bound == Object.class || bound == Comparable.class);
     }
 
     /** The type of a field of the process. */

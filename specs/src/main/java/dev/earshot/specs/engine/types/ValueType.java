@@ -123,7 +123,10 @@ public final class ValueType {
         return arguments.get(0);
     }
 
-    /** Whether it names a collection, an array or an object that can change, so that its values must be copied. */
+    /**
+     * Whether it names a collection, an array or an object that can change. Stored formats depend on this rule: it says
+     * which final fields are state, and which form of a collection is implied. What is copied follows from its shape.
+     */
     public boolean isMutable() {
         return !raw.isPrimitive()
                 && TypePath.of(this).firstNamed(ValueType::canChange).isPresent();

@@ -1,4 +1,4 @@
-/** The one model of the types of states, messages, inputs and outputs, on which every engine builds. */
+/** The declared types of states, messages, inputs and outputs, of which their shapes are derived. */
 @NullMarked
 package dev.earshot.specs.engine.types;
 

@@ -1,6 +1,5 @@
 package dev.earshot.specs.engine.values;
 
-import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import java.util.ArrayDeque;
@@ -12,23 +11,17 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.Spliterator;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,40 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record CollectionTraits(
         CollectionForm form, boolean readOnly, @Nullable Comparator<?> comparator) {
-    /** How the objects of a class come by their form. */
-    private enum Origin {
-        OWN,
-        WRAPPER,
-        VIEW,
-        UNKNOWN
-    }
+
+    /** An {@code ArrayList} behaves like its sublists, once nothing else can be reached from them. */
+    private static final Class<?> SUBLIST = new ArrayList<>().subList(0, 0).getClass();
+
+    /** A range of a {@code TreeSet} has the class of the set itself, but another spliterator. */
+    private static final Class<?> OVER_WHOLE_SET = new TreeSet<>().spliterator().getClass();
 
     private static final Map<Class<?>, CollectionForm> FORMS = forms();
-
-    private static final ClassValue<Origin> ORIGINS = new ClassValue<>() {
-        @Override
-        protected Origin computeValue(Class<?> type) {
-            if (FORMS.containsKey(type) || EnumSet.class.isAssignableFrom(type)) {
-                return Origin.OWN;
-            }
-            if (!ObjectReflection.isOfJdk(type)
-                    || !(Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))) {
-                return Origin.UNKNOWN;
-            }
-            if (type.getName().startsWith("java.util.Collections$Unmodifiable")) {
-                return Origin.WRAPPER;
-            }
-            // a set from a map may compare by identity, and no form adds as a queue's view or a reversed set or map
-            // does
-            return type.getEnclosingClass() == null
-                            || Queue.class.isAssignableFrom(type)
-                            || type.getNestHost() == IdentityHashMap.class
-                            || type.getSimpleName().equals("SetFromMap")
-                            || (type.getSimpleName().startsWith("Reverse") && !List.class.isAssignableFrom(type))
-                    ? Origin.UNKNOWN
-                    : Origin.VIEW;
-        }
-    };
 
     private static Map<Class<?>, CollectionForm> forms() {
         Map<Class<?>, CollectionForm> forms = new HashMap<>();
@@ -98,6 +65,7 @@ public record CollectionTraits(
         for (Object map : List.of(Map.of(), Map.of(1, 1), Collections.emptyMap(), Collections.singletonMap(1, 1))) {
             forms.put(map.getClass(), CollectionForm.IMMUTABLE_MAP);
         }
+        forms.put(SUBLIST, CollectionForm.ARRAY_LIST);
         forms.put(Arrays.asList(1, 2).getClass(), CollectionForm.FIXED_SIZE_LIST);
         forms.put(UnorderedCollectionStandIns.MutableSet.class, CollectionForm.HASH_SET);
         forms.put(UnorderedCollectionStandIns.MutableMap.class, CollectionForm.HASH_MAP);
@@ -106,69 +74,77 @@ public record CollectionTraits(
         return forms;
     }
 
-    /** Whether the value is a collection or a map that can be copied. */
+    /** Whether the objects of the class have a form, or are read-only wrappers. */
+    static boolean isKnown(Class<?> type) {
+        return FORMS.containsKey(type) || EnumSet.class.isAssignableFrom(type) || CollectionWrappers.isReadOnly(type);
+    }
+
+    /** Whether the value is a collection or a map of such a class. */
     public static boolean isOne(@Nullable Object value) {
-        return (value instanceof Collection<?> || value instanceof Map<?, ?>)
-                && ORIGINS.get(value.getClass()) != Origin.UNKNOWN;
+        return value != null
+                && Shape.kindOf(value.getClass()) == Shape.Kind.CONTAINER
+                && !value.getClass().isArray();
     }
 
-    static boolean isWrapper(Object value) {
-        return ORIGINS.get(value.getClass()) == Origin.WRAPPER;
+    /** The form of a collection or a map, or of what it shows; null if it has none. */
+    public static @Nullable CollectionForm formOf(Object value) {
+        Object inner = unwrapped(value);
+        return inner instanceof EnumSet<?> ? CollectionForm.ENUM_SET : FORMS.get(inner.getClass());
     }
 
-    /** Whether it shows a part of another, like {@code keySet} and {@code subList}. Its copy stands alone. */
-    static boolean isView(Object value) {
-        return ORIGINS.get(value.getClass()) == Origin.VIEW;
+    /** Whether nothing can be added, removed or replaced, not even behind a wrapper. */
+    static boolean isImmutable(Object value) {
+        CollectionForm form = FORMS.get(value.getClass());
+        return form != null && form.isImmutable();
     }
 
-    /** That of a collection or a map; the nearest one if its class has no form. */
-    public static CollectionTraits of(Object value) {
-        CollectionForm own = value instanceof EnumSet<?> ? CollectionForm.ENUM_SET : FORMS.get(value.getClass());
-        if (own != null) {
-            return new CollectionTraits(own, false, own.isSorted() ? comparatorOf(value) : null);
-        }
-        Object backing = isWrapper(value) ? JdkReferenceWalker.backing(value) : null;
-        if (backing != null) {
-            CollectionTraits inner = of(backing);
-            return new CollectionTraits(inner.form, true, inner.comparator);
-        }
-        Object source = CollectionViews.source(value);
-        CollectionForm form = nearest(value, source);
-        return new CollectionTraits(form, isWrapper(value), form.isSorted() ? comparatorOf(source) : null);
-    }
-
-    /** The interfaces of a view do not tell enough: {@code synchronizedMap(treeMap)} is no {@code SortedMap}. */
-    private static CollectionForm nearest(Object value, Object source) {
-        if (value instanceof Map<?, ?> map) {
-            if (source instanceof SortedMap<?, ?>) {
-                return CollectionForm.TREE_MAP;
-            }
-            return source instanceof EnumMap<?, ?>
-                    ? CollectionForm.ENUM_MAP
-                    : hasOrder(map.keySet()) ? CollectionForm.LINKED_HASH_MAP : CollectionForm.HASH_MAP;
-        }
-        if (value instanceof Set<?> || source instanceof Set<?>) {
-            if (source instanceof SortedSet<?> || source instanceof SortedMap<?, ?>) {
-                return CollectionForm.TREE_SET;
-            }
-            return source instanceof EnumSet<?>
-                    ? CollectionForm.ENUM_SET
-                    : hasOrder((Collection<?>) value) ? CollectionForm.LINKED_HASH_SET : CollectionForm.HASH_SET;
-        }
-        return CollectionForm.ARRAY_LIST;
+    private static Object unwrapped(Object value) {
+        Object backing = CollectionWrappers.isReadOnly(value.getClass()) ? CollectionWrappers.backing(value) : null;
+        return backing == null ? value : unwrapped(backing);
     }
 
     /**
-     * Whether a copy must keep the order of iteration. It must, unless Java is known to leave that order open: many
-     * spliterators do not report theirs, such as that of {@code tailMap(k).values()}.
+     * Those of a collection or a map.
+     *
+     * @throws dev.earshot.specs.ProtocolException if it has no form; the message follows the word "holds"
      */
-    static boolean hasOrder(Collection<?> collection) {
-        if (collection.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
-            return true;
+    public static CollectionTraits of(Object value) {
+        Object inner = unwrapped(value);
+        CollectionForm form = formOf(inner);
+        if (form == null) {
+            throw Uncopyable.foreign(inner);
         }
-        Class<?> source = CollectionViews.source(collection).getClass();
-        CollectionForm form = FORMS.get(source);
-        return form == null ? source.getNestHost() != HashMap.class : !form.isUnordered();
+        return new CollectionTraits(
+                form, CollectionWrappers.isReadOnly(value.getClass()), form.isSorted() ? comparatorOf(inner) : null);
+    }
+
+    /**
+     * The same, if a copy with these traits behaves as the original does. The elements are not looked at.
+     *
+     * @param isStored whether it is in a state, which may also hold the list that a sublist shows
+     * @throws dev.earshot.specs.ProtocolException if no copy does; the message follows the word "holds"
+     */
+    public static CollectionTraits checked(Object value, boolean isStored) {
+        Object inner = unwrapped(value);
+        if ((isStored && inner.getClass() == SUBLIST)
+                || (inner instanceof TreeSet<?> set && set.spliterator().getClass() != OVER_WHOLE_SET)) {
+            throw Uncopyable.view(inner);
+        }
+        if (inner.getClass() == LinkedHashMap.class && isInAccessOrder((LinkedHashMap<?, ?>) inner)) {
+            throw Uncopyable.refusal("a LinkedHashMap in access order, which reading changes;"
+                    + " use the order of insertion, and remove and put a key to move it");
+        }
+        CollectionTraits traits = of(value);
+        ComparatorRegistry.key(traits.comparator);
+        return traits;
+    }
+
+    @SuppressWarnings({"unchecked", "NonApiType"})
+    private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
+        Map<Integer, Integer> probe = (Map<Integer, Integer>) map.clone();
+        probe.clear();
+        List.of(0, 1, 0).forEach(key -> probe.put(key, key));
+        return probe.keySet().iterator().next() == 1;
     }
 
     static @Nullable Comparator<?> comparatorOf(@Nullable Object value) {
@@ -241,9 +217,13 @@ public record CollectionTraits(
                         : name + " is not a kind of collection, such as tree-set or immutable-list");
     }
 
-    /** An object that is equal for containers that behave alike. */
-    public Object key() {
-        return comparator == null && !readOnly ? form : List.of(form, readOnly, ComparatorRegistry.key(comparator));
+    /** An object that is equal for collections or maps that behave alike, given the same elements. */
+    public static Object key(Object value) {
+        CollectionTraits traits = of(value);
+        boolean isLenient = isLenient(value);
+        return traits.comparator == null && !traits.readOnly && !isLenient
+                ? traits.form
+                : List.of(traits.form, traits.readOnly, isLenient, ComparatorRegistry.key(traits.comparator));
     }
 
     /**
@@ -277,21 +257,18 @@ public record CollectionTraits(
         return made;
     }
 
-    /** One like the model, which is of this container, with these elements. */
+    /** One like the model, which has these traits, with these elements. */
     Object like(Object model, @Nullable Object[] parts) {
-        if (isLenient(model)) {
+        Object inner = unwrapped(model);
+        if (isLenient(inner)) {
             return lenient(parts);
         }
-        Object inner = readOnly ? JdkReferenceWalker.backing(model) : null;
-        if (inner != null) {
-            return wrapped(of(inner).like(inner, parts));
-        }
-        if (form == CollectionForm.ENUM_SET && CollectionViews.source(model) instanceof EnumSet<?> set) {
+        if (inner instanceof EnumSet<?> set) {
             Set<?> empty = set.clone();
             empty.clear();
             return filled(empty, parts);
         }
-        if (form == CollectionForm.ENUM_MAP && CollectionViews.source(model) instanceof EnumMap<?, ?> map) {
+        if (inner instanceof EnumMap<?, ?> map) {
             Map<?, ?> empty = map.clone();
             empty.clear();
             return filled(empty, parts);
@@ -304,14 +281,10 @@ public record CollectionTraits(
      * {@code List.of} and its like throw then.
      */
     public static boolean isLenient(Object value) {
-        CollectionForm form = FORMS.get(value.getClass());
-        if (form == null) {
-            Object backing = isWrapper(value) ? JdkReferenceWalker.backing(value) : null;
-            return backing != null && isLenient(backing);
-        }
-        return form.isImmutable()
-                && (value.getClass().getNestHost() == Collections.class
-                        || (value instanceof List<?> list && acceptsNull(list)));
+        Object inner = unwrapped(value);
+        return isImmutable(inner)
+                && (inner.getClass().getNestHost() == Collections.class
+                        || (inner instanceof List<?> list && acceptsNull(list)));
     }
 
     /** Whether it is lenient, and not of the class that {@link #lenient} makes; those differ in what they refuse. */
@@ -328,7 +301,7 @@ public record CollectionTraits(
      */
     public Object lenient(@Nullable Object[] parts) {
         if (readOnly) {
-            return wrapped(new CollectionTraits(form, false, null).lenient(parts));
+            return CollectionWrappers.around(new CollectionTraits(form, false, null).lenient(parts));
         }
         if (form == CollectionForm.IMMUTABLE_LIST) {
             return parts.length > 1
@@ -346,7 +319,7 @@ public record CollectionTraits(
 
     /** Code can distinguish lists with equal content by whether a query for null throws. */
     @SuppressWarnings({"ReturnValueIgnored", "ReferenceEquality"})
-    public static boolean acceptsNull(List<?> list) {
+    static boolean acceptsNull(Collection<?> list) {
         // the commonest lists are told without an exception, which is slow
         if (list.stream().allMatch(Objects::nonNull) && List.copyOf(list) == list) {
             return false;
@@ -397,33 +370,7 @@ public record CollectionTraits(
             case IMMUTABLE_MAP -> new UnorderedCollectionStandIns.FixedMap((Map<?, ?>) target);
             default -> target;
         };
-        return readOnly ? wrapped(made) : made;
-    }
-
-    /** A read-only view of a collection or a map. */
-    static Object wrapped(Object value) {
-        Object wrapper = unmodifiable(value);
-        // only what a visit would find too
-        if (value instanceof HashMap<?, ?> || value instanceof HashSet<?> || value instanceof ArrayList<?>) {
-            JdkReferenceWalker.remember(wrapper, value);
-        }
-        return wrapper;
-    }
-
-    private static Object unmodifiable(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map instanceof NavigableMap<?, ?> sorted
-                    ? Collections.unmodifiableNavigableMap(sorted)
-                    : Collections.unmodifiableMap(map);
-        }
-        if (value instanceof Set<?> set) {
-            return set instanceof NavigableSet<?> sorted
-                    ? Collections.unmodifiableNavigableSet(sorted)
-                    : Collections.unmodifiableSet(set);
-        }
-        return value instanceof List<?> list
-                ? Collections.unmodifiableList(list)
-                : Collections.unmodifiableCollection((Collection<?>) value);
+        return readOnly ? CollectionWrappers.around(made) : made;
     }
 
     /** The number of elements of a collection, or of keys and values of a map. */

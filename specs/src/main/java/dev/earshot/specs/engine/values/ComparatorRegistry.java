@@ -1,8 +1,8 @@
 package dev.earshot.specs.engine.values;
 
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.types.ObjectReflection;
+import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -101,14 +101,12 @@ public final class ComparatorRegistry {
 
     private static boolean describe(Object part, List<Object> key) {
         Class<?> type = part.getClass();
-        if (ContentOrder.isScalar(part) || part instanceof PidSet) {
+        if (Shape.kindOf(type) == Shape.Kind.ATOM) {
             key.add(part);
             return false;
         }
         key.add(type);
-        if (part instanceof RoundProcess<?, ?>
-                || key.size() > MOST_PARTS
-                || (type != Object[].class && CompositeValues.canChange(part))) {
+        if (part instanceof RoundProcess<?, ?> || key.size() > MOST_PARTS || mayChange(part)) {
             throw Uncopyable.refusal(
                     "a sorted collection whose comparator refers to an object of " + type.getSimpleName()
                             + ", which can change; use a lambda that reads only its arguments, or sort where the order is needed");
@@ -123,5 +121,16 @@ public final class ComparatorRegistry {
             }
         }
         return ObjectReflection.isOfJdk(type);
+    }
+
+    /** Objects of the JDK that are neither values nor code are not known to be immutable. */
+    private static boolean mayChange(Object part) {
+        Class<?> type = part.getClass();
+        if (Shape.kindOf(type) != Shape.Kind.FOREIGN) {
+            // a lambda shows what it has captured in an array
+            return type != Object[].class && Mutability.canChange(part);
+        }
+        boolean isCode = part instanceof Comparator<?> || part instanceof SerializedLambda || type.isHidden();
+        return ObjectReflection.isOfJdk(type) && !isCode && !JdkReferenceWalker.isProxyOfImmutable(part);
     }
 }

@@ -7,11 +7,13 @@ import dev.earshot.specs.engine.types.RecordReflection;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.Array;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,29 +22,32 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes any composite value apart, and makes it of parts: a record, an option, a {@link PidMap}, a collection, a map, an
- * array or a helper object. The keys and values of a map alternate.
+ * The one traversal of values. It takes apart a product or a container, as {@link Shape} defines them, and makes a like
+ * value of other parts. The keys and values of a map alternate.
  */
 public final class CompositeValues {
-    private static final int DEEPEST = 256;
+    /** So many composite values may nest. */
+    public static final int DEEPEST = 256;
+
+    /** The value of a type variable may be that deep again, wherever an algorithm puts it. */
+    public static final int DEEPEST_WITH_VARIABLES = 2 * DEEPEST;
+
     private static final Object[] NONE = {};
 
     private CompositeValues() {}
 
-    /** Whether the value is one of these. */
+    /** Whether the value is a product or a container. */
     public static boolean isComposite(@Nullable Object value) {
         if (value == null || isScalar(value)) {
             return false;
         }
-        return switch (ValueKind.of(value.getClass())) {
-            case OPTIONAL, OPTIONAL_NUMBER, PID_MAP, LIST, SET, MAP, COLLECTION, ARRAY, RECORD, OBJECT -> true;
-            case OTHER -> CollectionTraits.isOne(value);
-            default -> false;
-        };
+        Shape.Kind kind = Shape.kindOf(value.getClass());
+        return kind == Shape.Kind.PRODUCT || kind == Shape.Kind.CONTAINER;
     }
 
     /** Whether it is one of the commonest values that have no parts. */
@@ -65,10 +70,25 @@ public final class CompositeValues {
         }
         if (left instanceof UnorderedCollectionStandIns.MutableMap one
                 && right instanceof UnorderedCollectionStandIns.MutableMap other) {
-            return areSame(one.keySet(), other.keySet()) && areSame(one.values(), other.values());
+            return one.size() == other.size() && haveSameEntries(one, other);
+        }
+        if (left instanceof byte[] || left instanceof int[] || left instanceof long[] || left instanceof boolean[]) {
+            return Objects.deepEquals(left, right);
         }
         return (left.getClass() == ArrayList.class || left instanceof UnorderedCollectionStandIns.MutableSet)
                 && areSame((Collection<?>) left, (Collection<?>) right);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean haveSameEntries(Map<?, ?> left, Map<?, ?> right) {
+        Iterator<? extends Map.Entry<?, ?>> others = right.entrySet().iterator();
+        for (Map.Entry<?, ?> entry : left.entrySet()) {
+            Map.Entry<?, ?> other = others.next();
+            if (entry.getKey() != other.getKey() || entry.getValue() != other.getValue()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -82,21 +102,11 @@ public final class CompositeValues {
         return same == these.length && same == those.length;
     }
 
-    /** Whether parts of this very object can be added or replaced. */
-    public static boolean canChange(Object value) {
-        return switch (ValueKind.of(value.getClass())) {
-            case LIST, SET, MAP, COLLECTION, ARRAY -> true;
-            case OBJECT -> ObjectReflection.of(value.getClass()).canChange();
-            case OTHER ->
-                CollectionTraits.isOne(value)
-                        && (CollectionTraits.isWrapper(value)
-                                || !CollectionTraits.of(value).form().isImmutable());
-            default -> false;
-        };
-    }
-
     /** The parts in a new array, in {@link ContentOrder} where Java leaves their order open; none of another value. */
     public static @Nullable Object[] of(Object value) {
+        if (Shape.kindOf(value.getClass()) == Shape.Kind.ATOM) {
+            return NONE;
+        }
         return switch (ValueKind.of(value.getClass())) {
             case OPTIONAL -> ((Optional<?>) value).isPresent() ? new Object[] {((Optional<?>) value).get()} : NONE;
             case OPTIONAL_NUMBER -> number(value);
@@ -127,12 +137,10 @@ public final class CompositeValues {
     }
 
     private static @Nullable Object[] elements(Object value) {
-        CollectionForm form = CollectionTraits.of(value).form();
+        CollectionForm form = CollectionTraits.formOf(value);
+        boolean isUnordered = form != null && form.isUnordered();
         if (value instanceof Collection<?> all) {
-            if (form == CollectionForm.ARRAY_LIST && !(all instanceof List<?>) && !CollectionTraits.hasOrder(all)) {
-                return valuesByKeys(CollectionViews.mapOf(all));
-            }
-            return form.isUnordered() ? ContentOrder.sorted(all.toArray(), false) : all.toArray();
+            return isUnordered ? ContentOrder.sorted(all.toArray(), false) : all.toArray();
         }
         @Nullable Object[] parts = new Object[CollectionTraits.parts(value)];
         int next = 0;
@@ -140,15 +148,7 @@ public final class CompositeValues {
             parts[next++] = entry.getKey();
             parts[next++] = entry.getValue();
         }
-        return form.isUnordered() ? ContentOrder.sorted(parts, true) : parts;
-    }
-
-    /** The values of a hash map stay in step with its keys. */
-    private static @Nullable Object[] valuesByKeys(Object map) {
-        @Nullable Object[] pairs = elements(map);
-        @Nullable Object[] values = new Object[pairs.length / 2];
-        Arrays.setAll(values, i -> pairs[2 * i + 1]);
-        return values;
+        return isUnordered ? ContentOrder.sorted(parts, true) : parts;
     }
 
     /** The name of a component of a record or a helper class. */
@@ -229,31 +229,62 @@ public final class CompositeValues {
         return number == null ? OptionalDouble.empty() : OptionalDouble.of(number.doubleValue());
     }
 
-    /** Whether the value, or a part at any depth, is such. */
+    /** Whether the value, or a part at any depth, is such. Parts are tested in the order in which they are written. */
     public static boolean any(@Nullable Object value, Predicate<@Nullable Object> such) {
-        return isComposite(value)
-                ? any(value, such, Collections.newSetFromMap(new IdentityHashMap<>(4)))
-                : such.test(value);
-    }
-
-    private static boolean any(@Nullable Object value, Predicate<@Nullable Object> such, Set<Object> entered) {
-        if (such.test(value)) {
-            return true;
+        if (!isComposite(value)) {
+            return such.test(value);
         }
-        if (value != null && isComposite(value) && entered.add(value)) {
-            for (Object part : of(value)) {
-                if (any(part, such, entered)) {
-                    return true;
-                }
+        Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>(4));
+        List<@Nullable Object> open = new ArrayList<>();
+        open.add(value);
+        while (!open.isEmpty()) {
+            Object next = open.remove(open.size() - 1);
+            if (such.test(next)) {
+                return true;
+            }
+            @Nullable Object[] parts = next != null && isComposite(next) && entered.add(next) ? of(next) : NONE;
+            for (int i = parts.length - 1; i >= 0; i--) {
+                open.add(parts[i]);
             }
         }
         return false;
     }
 
-    static void requireShallow(Object value, int depth) {
-        if (depth > DEEPEST) {
-            throw Uncopyable.refusal("a " + value.getClass().getSimpleName() + " inside itself, or inside " + DEEPEST
-                    + " other values; keep such objects in a list or a map, and refer to them by their keys");
+    /** The first such part; null if there is none. */
+    static @Nullable Object find(@Nullable Object value, Predicate<Object> such) {
+        List<Object> found = new ArrayList<>();
+        return any(value, part -> part != null && such.test(part) && found.add(part)) ? found.get(0) : null;
+    }
+
+    /** Gives each part of the value that is declared as a type variable, with that variable. */
+    public static void forEachOfVariable(
+            ValueType type, @Nullable Object value, BiConsumer<TypeVariable<?>, Object> action) {
+        if (value == null || !type.raw().isInstance(value)) {
+            return;
+        }
+        switch (type.kind()) {
+            case VARIABLE -> action.accept(type.variable(), value);
+            case SEALED -> type.alternatives().forEach(each -> forEachOfVariable(each, value, action));
+            case OTHER -> {}
+            default -> {
+                // a subclass of a helper class has further parts
+                @Nullable
+                Object[] parts = type.kind() == ValueKind.OBJECT
+                        ? ObjectReflection.of(type.raw()).parts(value)
+                        : of(value);
+                for (int i = 0; i < parts.length; i++) {
+                    forEachOfVariable(type(type, i), parts[i], action);
+                }
+            }
+        }
+    }
+
+    /** Refuses a value that has so many others around it, if that is the limit or more. */
+    public static void requireShallow(Object value, int around, int limit) {
+        if (around >= limit) {
+            throw Uncopyable.refusal("a " + value.getClass().getSimpleName()
+                    + " inside itself, or values that are nested deeper than " + DEEPEST
+                    + "; keep such objects in a list or a map, and refer to them by their keys");
         }
     }
 }

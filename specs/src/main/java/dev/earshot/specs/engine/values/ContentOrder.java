@@ -2,6 +2,7 @@ package dev.earshot.specs.engine.values;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ObjectReflection;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,19 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class ContentOrder {
     private ContentOrder() {}
 
-    static boolean isScalar(Object value) {
-        return value instanceof Integer
-                || value instanceof Pid
-                || value instanceof Enum<?>
-                || (value instanceof Comparable<?> && ObjectReflection.isOfJdk(value.getClass()));
-    }
-
     /** Zero for values with the same parts, and for objects of one class whose content is unknown. */
     public static int compare(@Nullable Object left, @Nullable Object right) {
         return compare(left, right, 0);
     }
 
-    @SuppressWarnings({"unchecked", "ReferenceEquality"})
+    @SuppressWarnings("ReferenceEquality")
     private static int compare(@Nullable Object left, @Nullable Object right, int depth) {
         if (left == right || left == null || right == null) {
             return Boolean.compare(left != null, right != null);
@@ -41,15 +35,22 @@ public final class ContentOrder {
         if (left.getClass() != right.getClass() && family(left) != family(right)) {
             return family(left).getName().compareTo(family(right).getName());
         }
-        if (isScalar(left)) {
-            return ((Comparable<Object>) left).compareTo(right);
+        if (!CompositeValues.isComposite(left) && !(left instanceof Collection<?> || left instanceof Map<?, ?>)) {
+            return compareAtoms(left, right);
         }
-        if (left instanceof PidSet) {
-            return left.toString().compareTo(right.toString());
-        }
-        CompositeValues.requireShallow(left, depth);
+        CompositeValues.requireShallow(left, depth, CompositeValues.DEEPEST_WITH_VARIABLES);
         return Arrays.compare(
                 CompositeValues.of(left), CompositeValues.of(right), (one, other) -> compare(one, other, depth + 1));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static int compareAtoms(Object left, Object right) {
+        boolean isOrdered =
+                left instanceof Enum<?> || (left instanceof Comparable<?> && ObjectReflection.isOfJdk(left.getClass()));
+        int order = isOrdered ? ((Comparable<Object>) left).compareTo(right) : 0;
+        return order == 0 && (left instanceof PidSet || Atom.of(left.getClass()).isPresent())
+                ? Atom.text(left).compareTo(Atom.text(right))
+                : order;
     }
 
     private static Class<?> family(Object value) {

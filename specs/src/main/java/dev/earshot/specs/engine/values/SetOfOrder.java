@@ -11,10 +11,7 @@ public final class SetOfOrder {
 
     /** Such a set or map in {@link ContentOrder} or in its reverse; any other value as it is. */
     public static @Nullable Object chosen(@Nullable Object value, boolean descending) {
-        if (value == null
-                || !CollectionTraits.isOne(value)
-                || value instanceof List<?>
-                || CompositeValues.canChange(value)) {
+        if (value == null || value instanceof List<?> || !CollectionTraits.isImmutable(value)) {
             return value;
         }
         @Nullable Object[] parts = CompositeValues.of(value);

@@ -42,7 +42,7 @@ public final class SmallContainerEnumerator {
                     Object value = CompositeValues.make(
                             type,
                             Stream.concat(Arrays.stream(CompositeValues.of(start)), entry.stream())
-                                    .map(part -> DeepCopier.tree(part, null))
+                                    .map(ValueCopier::copyOf)
                                     .toArray());
                     if (met.add(value)) {
                         larger.add(value);

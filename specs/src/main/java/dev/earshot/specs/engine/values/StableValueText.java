@@ -24,7 +24,7 @@ public final class StableValueText {
                 return type.isRecord()
                         ? Modifier.isFinal(text.getModifiers())
                                 && ValueType.of(type).isMutable()
-                        : ValueKind.of(type) == ValueKind.OBJECT && text.getDeclaringClass() == Object.class;
+                        : text.getDeclaringClass() == Object.class;
             } catch (NoSuchMethodException e) {
                 throw new LinkageError("every class has toString", e);
             }
@@ -33,16 +33,11 @@ public final class StableValueText {
 
     private StableValueText() {}
 
-    /** As in {@code [1, 2]}, {@code {1, 2}}, {@code {p0=1}} and {@code Tally[yes=1]}, given how to show a part. */
-    public static String of(Object value, Function<@Nullable Object, String> part) {
+    /** Whether the value is shown by its parts, as in {@code [1, 2]}, {@code {p0=1}} and {@code Tally[yes=1]}. */
+    public static boolean isShownByParts(Object value) {
         ValueKind kind = ValueKind.of(value.getClass());
-        boolean named = BY_PARTS.get(value.getClass());
-        if (!named && kind != ValueKind.ARRAY && kind != ValueKind.OPTIONAL_NUMBER && !CollectionTraits.isOne(value)) {
-            return String.valueOf(value.toString());
-        }
-        // refuses a value that holds itself
-        DeepCopier.tree(value, null);
-        return byParts(value, ", ", part);
+        return CompositeValues.isComposite(value)
+                && ((kind != ValueKind.RECORD && kind != ValueKind.OBJECT) || BY_PARTS.get(value.getClass()));
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.earshot.specs.engine.values;
 
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,6 +22,19 @@ import org.jspecify.annotations.Nullable;
 public final class StateAliases {
     private static final int MOST_PLACES = 1 << 24;
 
+    /** As docs/formats/journal.md has it. Stored patterns depend on this. */
+    private static final ClassValue<Boolean> RECORD_IS_PLACE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return TypePath.of(ValueType.of(type))
+                    .first(it -> it.kind().isContainer()
+                            || it.kind() == ValueKind.OBJECT
+                            || it.kind() == ValueKind.VARIABLE
+                            || it.kind() == ValueKind.OTHER)
+                    .isPresent();
+        }
+    };
+
     private StateAliases() {}
 
     /** Pairs of a place and the first place that holds the same object with a mutable part, ascending; empty if there is none. */
@@ -31,9 +47,7 @@ public final class StateAliases {
         List<Integer> pattern = new ArrayList<>();
         for (int place = 0; place < places.size(); place++) {
             Integer first = firsts.putIfAbsent(places.get(place), place);
-            if (first != null
-                    && CompositeValues.any(
-                            places.get(place), part -> part != null && CompositeValues.canChange(part))) {
+            if (first != null && CompositeValues.any(places.get(place), Mutability::canChange)) {
                 Collections.addAll(pattern, place, first);
             }
         }
@@ -67,11 +81,11 @@ public final class StateAliases {
             same.put(places.get(first), both);
             same.put(later, both);
         }
-        DeepCopier copier = DeepCopier.ofState(null).identifying(same);
+        ValueCopier copier = ValueCopier.ofState(fields, null, true).substituting(same);
         @Nullable Object[] state = new Object[fields.length];
-        Arrays.setAll(state, f -> copier.copy(fields[f], 0));
+        Arrays.setAll(state, f -> copier.copy(Shape.ANY, fields[f]));
         if (copier.beginsAgain()) {
-            Arrays.setAll(state, f -> copier.copy(fields[f], 0));
+            Arrays.setAll(state, f -> copier.copy(Shape.ANY, fields[f]));
         }
         return state;
     }
@@ -88,21 +102,25 @@ public final class StateAliases {
         return places;
     }
 
+    private static boolean isPlace(Object value) {
+        return value instanceof Record ? RECORD_IS_PLACE.get(value.getClass()) : CompositeValues.isComposite(value);
+    }
+
     private static void visit(@Nullable Object value, int depth, List<Object> places) {
-        if (value == null || DeepCopier.isPlain(value)) {
+        if (value == null || !isPlace(value)) {
             return;
         }
-        CompositeValues.requireShallow(value, depth);
-        Object backing = DeepCopier.backing(value);
+        CompositeValues.requireShallow(value, depth, CompositeValues.DEEPEST_WITH_VARIABLES);
+        Object backing = CollectionWrappers.backing(value);
         if (backing != null) {
-            visit(backing, depth + 1, places);
+            visit(backing, depth, places);
             return;
         }
         if (places.size() == MOST_PLACES) {
             throw Uncopyable.refusal("more than " + MOST_PLACES + " objects, perhaps the same again and again");
         }
         places.add(value);
-        if (!DeepCopier.isFlat(value)) {
+        if (!value.getClass().isArray() || value instanceof Object[]) {
             for (Object part : CompositeValues.of(value)) {
                 visit(part, depth + 1, places);
             }

@@ -1,9 +1,7 @@
 package dev.earshot.specs.engine.values;
 
-import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.Field;
@@ -12,6 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -19,22 +18,31 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Copies what enters and leaves the processes of one class, and refuses a state whose copy would behave differently. */
-public final class StateIsolation implements ProcessHost.Boundary {
+/** Copies the states of the processes of one class, and refuses a state whose copy would behave differently. */
+public final class StateIsolation {
     private final Class<?> type;
     private final List<Field> fields;
+    private final Shape[] shapes;
+    private final boolean isMutable;
+    private final boolean mayAlias;
     /** The names of the helper objects that static fields hold. */
-    private final IdentityHashMap<Object, String> statics = new IdentityHashMap<>();
+    @SuppressWarnings("IdentityHashMapUsage") // the copier asks for identity
+    final Map<Object, String> statics = new IdentityHashMap<>();
 
-    /** For processes with these state fields; none need be given if all are immutable. */
-    public StateIsolation(Class<?> type, List<Field> fields) {
+    /** For processes with these state fields, which have these shapes. None need be given if all are fixed. */
+    public StateIsolation(Class<?> type, List<Field> fields, List<Shape> shapes) {
+        this.shapes = shapes.toArray(Shape[]::new);
+        List<Shape> mutable =
+                shapes.stream().filter(shape -> !shape.isImmutable).toList();
+        this.isMutable = !mutable.isEmpty();
+        this.mayAlias = mutable.size() > 1 || !mutable.stream().allMatch(Shape::isFlat);
         this.type = type;
         this.fields = List.copyOf(fields);
         fields.forEach(field -> field.setAccessible(true));
         constants(type).forEach((name, value) -> {
             if (ValueKind.of(value.getClass()) == ValueKind.OBJECT
                     && ValueType.of(value.getClass()).comparesIdentity()
-                    && CompositeValues.any(value, part -> part != null && CompositeValues.canChange(part))) {
+                    && CompositeValues.any(value, Mutability::canChange)) {
                 statics.put(value, name);
             }
         });
@@ -86,24 +94,42 @@ public final class StateIsolation implements ProcessHost.Boundary {
         return values;
     }
 
-    /** Refuses a claim that compares outputs, if no output would equal its own copy. */
-    public void requireEqualCopies(String claim) {
-        ValueType output = TypeResolver.of(type).output();
-        if (output.isMutable() && output.comparesIdentity()) {
-            throw new ProtocolException(
-                    "claim \"" + claim + "\" compares outputs of type " + output
-                            + ", whose equals compares identity, and each process has its own copy; use a List or a record of lists, or override equals");
+    /** Whether a state can hold a mutable object. */
+    public boolean isMutable() {
+        return isMutable;
+    }
+
+    /** Whether a state has more than one place for a mutable object. */
+    public boolean mayAlias() {
+        return mayAlias;
+    }
+
+    /** Whether the state has only fixed values, and containers of them without a comparator. */
+    public boolean isPlain(Object process) {
+        @Nullable Object[] values = held(process);
+        for (int f = 0; f < values.length; f++) {
+            Object value = values[f];
+            if (value == null || shapes[f].isFixed) {
+                continue;
+            }
+            if (!shapes[f].isFlat()
+                    || (CollectionTraits.isOne(value)
+                            && CollectionTraits.of(value).comparator() != null)) {
+                return false;
+            }
         }
+        return true;
     }
 
     /** Copies of the values of the fields. */
     public @Nullable Object[] snapshot(Object process) {
-        return copies(held(process), null);
+        @Nullable Object[] values = held(process);
+        return copies(values, ValueCopier.ofState(values, null, true));
     }
 
     /** Sets the fields, also the final ones, to copies of the values. */
     public void restore(Object process, @Nullable Object[] values) {
-        set(process, copies(values, process));
+        set(process, copies(values, ValueCopier.ofState(values, process, true)));
     }
 
     private void set(Object process, @Nullable Object[] values) {
@@ -121,100 +147,29 @@ public final class StateIsolation implements ProcessHost.Boundary {
         restore(to, held(from));
     }
 
-    private @Nullable Object[] copies(@Nullable Object[] values, @Nullable Object process) {
-        DeepCopier copier = DeepCopier.ofState(process);
-        @Nullable Object[] copies = copiesBy(copier, values);
+    /** Makes the state of the process what it would be after being stored and restored. */
+    void settle(Object process, boolean isKnown) {
+        @Nullable Object[] values = held(process);
+        set(
+                process,
+                copies(values, ValueCopier.ofState(values, process, isKnown).inPlace()));
+    }
+
+    private @Nullable Object[] copies(@Nullable Object[] values, ValueCopier copier) {
+        @Nullable Object[] copies = copiesBy(copier.forbidding(statics), values);
         return copier.beginsAgain() ? copiesBy(copier, values) : copies;
     }
 
-    private @Nullable Object[] copiesBy(DeepCopier copier, @Nullable Object[] values) {
-        @Nullable Object[] copies = new Object[fields.size()];
+    private @Nullable Object[] copiesBy(ValueCopier copier, @Nullable Object[] values) {
+        @Nullable Object[] copies = new Object[shapes.length];
         for (int f = 0; f < copies.length; f++) {
             try {
-                copies[f] = copier.copy(values[f], 0);
+                copies[f] = copier.copy(shapes[f], values[f]);
             } catch (ProtocolException e) {
                 throw holds(f, e.getMessage());
             }
         }
         return copies;
-    }
-
-    @Override
-    public @Nullable Object copy(@Nullable Object value, @Nullable Object process) {
-        try {
-            refuseStatic(value);
-            return DeepCopier.strictTree(value, process);
-        } catch (ProtocolException e) {
-            throw Uncopyable.refusal(
-                    "a message, an input or an output of " + type.getName() + " holds " + e.getMessage());
-        }
-    }
-
-    @Override
-    public void settle(Object process) {
-        DeepCopier copier = DeepCopier.ofState(process).strict();
-        @Nullable Object[] values = settled(process, copier);
-        set(process, copier.beginsAgain() ? settled(process, copier) : values);
-    }
-
-    private @Nullable Object[] settled(Object process, DeepCopier copier) {
-        @Nullable Object[] values = held(process);
-        List<Object> met = copier.mutable();
-        int[] ends = new int[values.length];
-        for (int f = 0; f < values.length; f++) {
-            try {
-                refuseStatic(values[f]);
-                values[f] = copier.copy(values[f], 0);
-                ends[f] = met.size();
-            } catch (ProtocolException e) {
-                throw holds(f, e.getMessage());
-            }
-        }
-        for (int i = 0; i < met.size(); i++) {
-            if (CollectionViews.isOne(met.get(i))) {
-                try {
-                    refuseView(i, met, ends);
-                } catch (ProtocolException e) {
-                    throw holds(fieldOf(i, ends), e.getMessage());
-                }
-            }
-        }
-        return values;
-    }
-
-    /**
-     * A view of an object that the state holds cannot be stored. Any other view becomes a collection of its own.
-     *
-     * @param ends by field, how many of the objects were met up to its end
-     */
-    private void refuseView(int view, List<Object> met, int[] ends) {
-        for (int i = 0; i < met.size(); i++) {
-            if (!CollectionViews.isOne(met.get(i)) && CollectionViews.shows(met.get(view), met.get(i))) {
-                throw Uncopyable.refusal(
-                        "a view of field " + fields.get(fieldOf(i, ends)).getName()
-                                + ", which a stored state cannot keep; copy the view into a new collection");
-            }
-        }
-    }
-
-    private static int fieldOf(int object, int[] ends) {
-        int field = 0;
-        while (ends[field] <= object) {
-            field++;
-        }
-        return field;
-    }
-
-    private void refuseStatic(@Nullable Object value) {
-        if (!statics.isEmpty()) {
-            CompositeValues.any(value, part -> {
-                if (statics.containsKey(part)) {
-                    throw Uncopyable.refusal("the mutable object " + statics.get(part)
-                            + ", which no copy would equal; make a new object, or use a record");
-                }
-                return false;
-            });
-        }
     }
 
     private ProtocolException holds(int field, @Nullable String what) {

@@ -1,4 +1,4 @@
-/** Takes values apart and copies them, so that each process owns its collections, arrays and helper objects. */
+/** The one model of values: their shapes, and the traversal on which copies, orders, aliases and texts are written. */
 @NullMarked
 package dev.earshot.specs.engine.values;
 

@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.types.ValueKind;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,22 +29,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What crosses the boundary of a process behaves as the bare Java object does, or is refused. */
 class CopyableCollectionsTest {
-    private static final List<UnaryOperator<Map<String, Integer>>> OVER_MAPS = List.of(
-            map -> map,
-            Collections::synchronizedMap,
-            Collections::unmodifiableMap,
-            map -> Collections.checkedMap(map, String.class, Integer.class),
-            map -> Collections.unmodifiableMap(Collections.synchronizedMap(map)));
+    private static final List<UnaryOperator<Map<String, Integer>>> OVER_MAPS =
+            List.of(map -> map, Collections::unmodifiableMap);
 
     @SuppressWarnings("unchecked")
     private static <T> T copy(T value) {
-        return (T) new StateIsolation(RoundProcess.class, List.of()).copy(value, null);
+        return (T) ValueCopier.copyOf(value);
     }
 
     /** Neither its keys nor its values ascend as they are put. */
@@ -57,88 +52,87 @@ class CopyableCollectionsTest {
         return map;
     }
 
-    private static List<Supplier<Map<String, Integer>>> orderedMaps() {
-        List<Supplier<Map<String, Integer>>> maps = new ArrayList<>(List.of(() -> filled(new LinkedHashMap<>())));
-        for (Comparator<String> order : List.of(String.CASE_INSENSITIVE_ORDER, Comparator.<String>naturalOrder())) {
-            Supplier<NavigableMap<String, Integer>> tree = () -> filled(new TreeMap<>(order));
-            maps.add(tree::get);
-            maps.add(() -> tree.get().descendingMap());
-            maps.add(() -> tree.get().tailMap("A"));
-            maps.add(() -> tree.get().descendingMap().headMap("A", true));
-            maps.add(() -> Collections.synchronizedNavigableMap(tree.get()).subMap("A", "z"));
-        }
-        return maps;
+    private static Stream<Map<String, Integer>> orderedMaps() {
+        return Stream.of(
+                filled(new LinkedHashMap<>()),
+                filled(new TreeMap<>()),
+                filled(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)));
     }
 
     @Test
-    void a_map_and_its_views_keep_their_order_and_their_keys() {
-        for (Supplier<Map<String, Integer>> source : orderedMaps()) {
+    void a_map_keeps_its_order_and_its_keys_and_a_new_key_finds_its_place() {
+        orderedMaps().forEach(map -> {
             for (UnaryOperator<Map<String, Integer>> over : OVER_MAPS) {
-                Map<String, Integer> map = over.apply(source.get());
-                String name = map.getClass() + " " + map;
-                assertThat(copy(map)).as(name).hasToString(map.toString());
-                assertThat(copy(map).get("C")).as(name).isEqualTo(map.get("C"));
-                assertThat(copy(map.keySet()).contains("C")).as(name).isEqualTo(map.containsKey("C"));
-                for (Collection<?> view : List.of(map.keySet(), map.values())) {
-                    assertSameOrder(view);
-                    assertSameOrder(Collections.unmodifiableCollection(view));
-                    assertSameOrder(Collections.synchronizedCollection(view));
-                }
+                assertThat(copy(over.apply(map))).hasToString(map.toString());
+                assertThat(copy(over.apply(map)).get("C")).isEqualTo(map.get("C"));
             }
-        }
-    }
-
-    private static void assertSameOrder(Collection<?> view) {
-        assertThat(copy(view).toArray()).as("%s", view.getClass()).isEqualTo(view.toArray());
-    }
-
-    @Test
-    void a_new_key_finds_its_place() {
-        for (Supplier<Map<String, Integer>> source : orderedMaps()) {
-            Map<String, Integer> map = Collections.synchronizedMap(source.get());
             Map<String, Integer> copy = copy(map);
             map.put("b", 1);
             copy.put("b", 1);
             assertThat(copy).hasToString(map.toString());
+        });
+    }
+
+    @Test
+    void a_view_is_refused_also_behind_a_wrapper() {
+        NavigableMap<String, Integer> tree = filled(new TreeMap<>());
+        for (Map<String, Integer> view : List.of(
+                tree.descendingMap(),
+                tree.tailMap("A"),
+                Collections.synchronizedMap(tree),
+                Collections.checkedMap(tree, String.class, Integer.class))) {
+            OVER_MAPS.forEach(over -> assertRefused(over.apply(view), "a view of another collection"));
         }
-        for (Collection<String> set : List.of(
-                Collections.synchronizedSet(new TreeSet<>(String.CASE_INSENSITIVE_ORDER)),
-                Collections.synchronizedCollection(new TreeSet<String>()),
-                Collections.checkedSet(new TreeSet<>(Comparator.reverseOrder()), String.class))) {
-            set.add("b");
-            Collection<String> copy = copy(set);
-            Collections.addAll(set, "B", "a", "c", "a");
-            Collections.addAll(copy, "B", "a", "c", "a");
-            assertThat(copy).containsExactlyElementsOf(set);
+        for (Collection<?> view : List.of(
+                tree.keySet(),
+                tree.values(),
+                tree.entrySet(),
+                new HashMap<>(tree).keySet(),
+                Map.copyOf(tree).values(),
+                new TreeSet<>(tree.keySet()).headSet("b"),
+                Arrays.asList(1, 2).subList(0, 1),
+                Collections.synchronizedList(new ArrayList<>()),
+                ConcurrentHashMap.newKeySet())) {
+            assertRefused(view, "a view of another collection");
+            assertRefused(Collections.unmodifiableCollection(view), "a view of another collection");
         }
     }
 
     @Test
+    void a_sublist_of_an_array_list_stands_alone_and_keeps_its_mutability() {
+        List<Integer> whole = new ArrayList<>(List.of(1, 2, 3));
+
+        List<Integer> part = copy(whole.subList(1, 3));
+        part.add(4);
+
+        assertThat(part).containsExactly(2, 3, 4);
+        assertThat(whole).containsExactly(1, 2, 3);
+        assertThat(copy(Collections.unmodifiableList(whole).subList(1, 3))).isUnmodifiable();
+        assertThat(copy(List.copyOf(whole).subList(1, 3))).isUnmodifiable();
+    }
+
+    @Test
     void constants_keep_their_order() {
-        Map<DayOfWeek, Integer> days = new EnumMap<>(Map.of(DayOfWeek.TUESDAY, 20, DayOfWeek.FRIDAY, 10));
-        assertThat(copy(days.values())).containsExactly(20, 10);
+        Map<DayOfWeek, Integer> days = copy(new EnumMap<>(Map.of(DayOfWeek.TUESDAY, 20, DayOfWeek.FRIDAY, 10)));
+        days.put(DayOfWeek.MONDAY, 30);
 
-        Map<DayOfWeek, Integer> map = copy(Collections.synchronizedMap(days));
-        map.put(DayOfWeek.MONDAY, 30);
-        assertThat(map.values()).containsExactly(30, 20, 10);
-
-        Set<DayOfWeek> set = copy(Collections.synchronizedSet(EnumSet.of(DayOfWeek.FRIDAY)));
-        set.add(DayOfWeek.MONDAY);
-        assertThat(set).containsExactly(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
+        assertThat(days.values()).containsExactly(30, 20, 10);
+        assertThat(copy(Collections.unmodifiableSet(EnumSet.of(DayOfWeek.FRIDAY, DayOfWeek.MONDAY))))
+                .containsExactly(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)
+                .isUnmodifiable();
     }
 
     @Test
     void where_java_leaves_the_order_open_keys_ascend_and_values_follow_them() {
         Map<Integer, Integer> fixed = Map.of(64, 1, 1, 3, 32, 2, 17, 4);
         for (Map<Integer, Integer> map : List.of(fixed, new HashMap<>(fixed))) {
-            for (Map<Integer, Integer> shown :
-                    List.of(map, Collections.unmodifiableMap(map), Collections.synchronizedMap(map))) {
-                assertThat(copy(shown).keySet()).containsExactly(1, 17, 32, 64);
-                assertThat(copy(shown.keySet())).containsExactly(1, 17, 32, 64);
-                assertThat(copy(shown.values())).containsExactly(3, 4, 2, 1);
+            for (UnaryOperator<Map<Integer, Integer>> over :
+                    List.<UnaryOperator<Map<Integer, Integer>>>of(it -> it, Collections::unmodifiableMap)) {
+                assertThat(copy(over.apply(map)).keySet()).containsExactly(1, 17, 32, 64);
+                assertThat(copy(over.apply(map)).values()).containsExactly(3, 4, 2, 1);
             }
         }
-        assertThat(copy(Collections.synchronizedSet(new HashSet<>(fixed.keySet()))))
+        assertThat(copy(Collections.unmodifiableCollection(Set.copyOf(fixed.keySet()))))
                 .containsExactly(1, 17, 32, 64);
     }
 
@@ -160,7 +154,10 @@ class CopyableCollectionsTest {
         }
         assertRefused(new PriorityQueue<>(byRank), "comparator refers to an object of int[]");
         assertRefused(Collections.unmodifiableList(new CopyOnWriteArrayList<>()), "CopyOnWriteArrayList");
-        assertRefused(ConcurrentHashMap.newKeySet(), "ConcurrentHashMap");
+        StringBuilder order = new StringBuilder();
+        assertRefused(
+                new TreeSet<String>(Comparator.comparingInt(order::indexOf)),
+                "comparator refers to an object of StringBuilder");
         assertThatThrownBy(() -> copy(new ConcurrentHashMap<>())).hasMessageContaining("cannot be copied");
     }
 
@@ -171,11 +168,11 @@ class CopyableCollectionsTest {
     }
 
     @Test
-    void a_reversed_set_or_map_is_refused_and_a_reversed_list_is_copied() throws ReflectiveOperationException {
+    void a_reversed_collection_is_a_view() throws ReflectiveOperationException {
         assumeTrue(Runtime.version().feature() >= 21, "reversed() came with Java 21");
-        assertRefused(reversed(new LinkedHashSet<>()), "cannot be copied");
-        assertRefused(reversed(new LinkedHashMap<>()), "cannot be copied");
-        assertThat(copy(reversed(new ArrayList<>(List.of(1, 2))))).isEqualTo(List.of(2, 1));
+        assertRefused(reversed(new LinkedHashSet<>()), "a view of another collection");
+        assertRefused(reversed(new LinkedHashMap<>()), "a view of another collection");
+        assertRefused(reversed(new ArrayList<>(List.of(1, 2))), "a view of another collection");
     }
 
     private static Object reversed(Object collection) throws ReflectiveOperationException {

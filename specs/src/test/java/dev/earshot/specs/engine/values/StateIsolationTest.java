@@ -74,6 +74,9 @@ class StateIsolationTest {
         RANGE_OF_ARRAY(p -> p.other = Arrays.asList(p.boxes).subList(1, 1), p -> {}),
         RANGE_OF_EQUAL_ARRAY(p -> p.other = Arrays.asList(p.boxes.clone()).subList(0, 1), p -> p.boxes[0] = 1),
         WRAPPED_ENUMS(p -> p.shown = Collections.unmodifiableSet(p.colours), p -> p.colours.add(Colour.BLUE)),
+        WRAPPED_EQUAL_ENUMS(
+                p -> p.shown = Collections.unmodifiableSet(EnumSet.noneOf(Colour.class)),
+                p -> p.colours.add(Colour.BLUE)),
         CYCLE(p -> p.link.next = p.link, p -> {}),
         SENTINEL(p -> p.link = Owner.NONE, p -> {}),
         COMPARATOR(p -> p.other = new TreeSet<>(Comparator.comparingInt((Integer it) -> p.log.indexOf(it))), p -> {}),
@@ -206,9 +209,9 @@ class StateIsolationTest {
     @Test
     void hashes_capacity_and_history_do_not_show_in_the_order() {
         assertThat(run(Script.GATHER).now().at(Pid.of(0)).seen).containsExactly(0, 16, 32, 64);
-        assertThat(DeepCopier.tree(Set.of(Colour.BLUE, Colour.RED, Colour.GREEN), null))
+        assertThat(ValueCopier.copyOf(Set.of(Colour.BLUE, Colour.RED, Colour.GREEN)))
                 .hasToString("[RED, GREEN, BLUE]");
-        assertThat(DeepCopier.tree(Map.of(Pid.of(10), 1, Pid.of(9), 2, Pid.of(0), 3), null))
+        assertThat(ValueCopier.copyOf(Map.of(Pid.of(10), 1, Pid.of(9), 2, Pid.of(0), 3)))
                 .hasToString("{p0=3, p9=2, p10=1}");
         assertThat(Content.key(new HashSet<>(List.of(32, 16)))).isEqualTo(Content.key(new HashSet<>(List.of(16, 32))));
         assertThat(Content.key(new LinkedHashSet<>(List.of(32, 16))))
@@ -226,7 +229,7 @@ class StateIsolationTest {
                 Object value = container.make(
                         ValueType.of(Object.class), new Object[] {Colour.GREEN, Colour.BLUE, Colour.RED, Colour.BLUE});
 
-                Object copy = DeepCopier.tree(value, null);
+                Object copy = ValueCopier.copyOf(value);
 
                 assertThat(CollectionTraits.of(copy)).isEqualTo(container);
                 assertThat(copy).hasToString(value.toString());
@@ -236,7 +239,7 @@ class StateIsolationTest {
                         .isTrue();
             }
         }
-        assertThatThrownBy(() -> ((Set<?>) DeepCopier.tree(Set.of(1, 2), null)).remove(3))
+        assertThatThrownBy(() -> ((Set<?>) ValueCopier.copyOf(Set.of(1, 2))).remove(3))
                 .isInstanceOf(UnsupportedOperationException.class);
     }
 
@@ -249,31 +252,43 @@ class StateIsolationTest {
         assertThat(run(Script.ROWS).now().at(Pid.of(0)).rows[1]).containsExactly(1);
     }
 
-    @Test
-    void a_view_is_told_by_what_it_shows_and_not_by_its_content() {
-        String view = ", which a stored state cannot keep; copy the view into a new collection";
+    private static void refusedAsView(Script script, String copy) {
+        refused(
+                script,
+                "field other of @ holds a view of another collection, which no copy would follow; write new " + copy
+                        + "<>(view)");
+    }
 
-        assertThat(run(Script.RANGE_OF_EQUAL).now().at(Pid.of(0)).other).containsExactly(7);
-        assertThat(run(Script.RANGE_OF_EQUAL_SET).now().at(Pid.of(0)).other).isEmpty();
-        assertThat(run(Script.RANGE_OF_EQUAL_ARRAY).now().at(Pid.of(0)).other).containsOnlyNulls();
-        refused(Script.EMPTY_RANGE_OF_SET, "field other of @ holds a view of field sorted" + view);
-        refused(Script.DESCENDING, "field other of @ holds a view of field sorted" + view);
-        refused(Script.KEYS_OF_RANGE, "field other of @ holds a view of field ranks" + view);
-        refused(Script.SYNCHRONISED_VALUES, "field other of @ holds a view of field votes" + view);
-        refused(Script.RANGE_OF_ARRAY, "field other of @ holds a view of field boxes" + view);
-        refused(Script.EMPTY_RANGE, "field other of @ holds a view of field log" + view);
-        refused(Script.WRAPPED_RANGE, "field other of @ holds a view of field log" + view);
+    @Test
+    void a_stored_view_is_refused_with_the_copy_to_write() {
+        for (Script list : List.of(
+                Script.SUB_LIST,
+                Script.EMPTY_RANGE,
+                Script.WRAPPED_RANGE,
+                Script.RANGE_OF_EQUAL,
+                Script.RANGE_OF_ARRAY,
+                Script.RANGE_OF_EQUAL_ARRAY,
+                Script.SYNCHRONISED_VALUES)) {
+            refusedAsView(list, "ArrayList");
+        }
+        for (Script sorted : List.of(
+                Script.EMPTY_RANGE_OF_SET, Script.DESCENDING, Script.RANGE_OF_EQUAL_SET, Script.KEYS_OF_RANGE)) {
+            refusedAsView(sorted, "TreeSet");
+        }
+        refusedAsView(Script.KEYS, "LinkedHashSet");
+        refusedAsView(Script.LIFO, "ArrayDeque");
+    }
+
+    @Test
+    void a_wrapped_enum_set_follows_only_the_set_that_it_shows() {
+        assertThat(run(Script.WRAPPED_EQUAL_ENUMS).now().at(Pid.of(0)).shown).isEmpty();
     }
 
     @Test
     void what_a_copy_would_change_is_refused_by_name() {
-        String view = ", which a stored state cannot keep; copy the view into a new collection";
-
-        refused(Script.KEYS, "field other of @ holds a view of field votes" + view);
-        refused(Script.SUB_LIST, "field other of @ holds a view of field log" + view);
         refused(
                 Script.CYCLE,
-                "field link of @ holds a Link inside itself, or inside 256 other values; keep such objects in a list or a map, and refer to them by their keys");
+                "field link of @ holds a Link inside itself, or values that are nested deeper than 256; keep such objects in a list or a map, and refer to them by their keys");
         refused(
                 Script.SENTINEL,
                 "field link of @ holds the mutable object Owner.NONE, which no copy would equal; make a new object, or use a record");
@@ -286,7 +301,7 @@ class StateIsolationTest {
         refused(
                 Script.CONSTRUCTOR,
                 "field doubling of @ holds a record that cannot be copied, since the constructor of Doubling changes the all that it is given; move that code into a static method");
-        assertThatThrownBy(() -> run(Script.LIFO)).hasMessageContainingAll("field other of", "AsLIFOQueue");
+
         assertThatThrownBy(() -> run(Script.UNKNOWN))
                 .hasMessageStartingWith(
                         "field votes of " + OWNER + " holds a java.util.WeakHashMap, which cannot be copied");

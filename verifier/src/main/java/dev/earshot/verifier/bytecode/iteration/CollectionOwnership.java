@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.iteration;
 
+import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.folds.LinearArithmeticProver;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.Datum;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,6 +42,9 @@ public final class CollectionOwnership {
         }
     }
 
+    /** Marks a sublist among its sharers, with the place where it was taken. */
+    private record Sublist(Site site) {}
+
     /** Stands for all cells that are made in loops, whose bodies are read several times. */
     private static final Object REPEATED = new Object();
 
@@ -47,7 +52,6 @@ public final class CollectionOwnership {
     private final Map<Val.Cell, List<Object>> fields = new HashMap<>();
     private final Map<Part, Site> changed = new LinkedHashMap<>();
     private final Set<Part> shared = new HashSet<>();
-    private final SublistAliasCheck sublists = new SublistAliasCheck();
     private boolean isUpdate;
 
     private final Set<Object> refused = new HashSet<>();
@@ -121,13 +125,12 @@ public final class CollectionOwnership {
                     || roots.stream().anyMatch(held::overlaps);
             if (isAliased) {
                 shared.add(new Part(held.place, false));
-                sublists.mayShare(held.place, held.cell.type());
             }
             if (isAliased || loans.contains(loan(cell, true))) {
                 shared.add(new Part(held.place, true));
             }
         }
-        sublists.requireAlone(call.refusals());
+        refuseSublists(loans.stream(), "stored", call.refusals());
         changed.forEach((part, site) -> {
             if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
                 call.refusals()
@@ -139,6 +142,30 @@ public final class CollectionOwnership {
                                         + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)");
             }
         });
+    }
+
+    /**
+     * Refuses a message or an output that holds a sublist. Engines take only that of an {@code ArrayList}, and the class
+     * of a list is not read.
+     */
+    public static void refuseSublists(Datum value, String use, Refusals refusals) {
+        refuseSublists(
+                DatumParts.all(value)
+                        .filter(Datum.Keyed.class::isInstance)
+                        .flatMap(part -> ((Datum.Keyed) part).origin().sharers().stream()),
+                use,
+                refusals);
+    }
+
+    private static void refuseSublists(Stream<Object> marks, String use, Refusals refusals) {
+        marks.filter(Sublist.class::isInstance)
+                .map(mark -> ((Sublist) mark).site)
+                .sorted(Comparator.comparing(site -> site.place().toString()))
+                .forEach(site -> refusals.add(
+                        site,
+                        "a sublist is " + use
+                                + ", and a view is no value; write a copy, as in List.copyOf(list.subList(from, to))",
+                        "subList"));
     }
 
     /** The value at the place; collects the cells that it is made of, and the marks of what it has borrowed. */
@@ -154,12 +181,9 @@ public final class CollectionOwnership {
                             roots,
                             loans));
         }
-        SymbolicHeap.roots(call, value).forEach((cell, depth) -> {
-            roots.add(new Holding(place, cell, depth > 0, call.path().all()));
-            if (!(value instanceof Val.Slice slice) || slice.start().equals(Val.Data.NULL)) {
-                sublists.holds(place, Set.of(loan(cell, false), loan(cell, true)));
-            }
-        });
+        SymbolicHeap.roots(call, value)
+                .forEach((cell, depth) -> roots.add(
+                        new Holding(place, cell, depth > 0, call.path().all())));
         if (value instanceof Val.Cell cell && UserClassObjects.isOne(cell)) {
             return UserClassObjects.value(
                     call, cell, (field, held) -> content(call, inside(place, field), held, roots, loans));
@@ -172,7 +196,6 @@ public final class CollectionOwnership {
                 : value instanceof Val.Clash ? value : ListMeanings.asData(call, SymbolicHeap.read(call, value));
         if (content instanceof Val.Data data) {
             collect(data.datum(), new Part(place, false), true, loans);
-            sublists.holds(place, data.datum());
         }
         return content;
     }
@@ -200,15 +223,7 @@ public final class CollectionOwnership {
     /** The sharers of a sublist that the call takes of the list. */
     Set<Object> marksOfSublist(Call call, Val list) {
         Set<Object> marks = new HashSet<>(SymbolicHeap.sharers(call, list));
-        Map<Val.Cell, Integer> roots = SymbolicHeap.roots(call, list);
-        boolean isLocal = marks.isEmpty() && roots.keySet().stream().noneMatch(fields::containsKey);
-        Set<Object> shown = new HashSet<>(marks);
-        roots.forEach((cell, depth) -> shown.addAll(List.of(loan(cell, false), loan(cell, depth > 0))));
-        shown.remove(Datum.Origin.FOREIGN);
-        // messages and outputs are copied
-        if (List.of(Target.Kind.INIT, Target.Kind.UPDATE).contains(call.target().kind)) {
-            marks.add(new SublistAliasCheck.Mark(call.site(), shown, isLocal));
-        }
+        marks.add(new Sublist(call.site()));
         return marks;
     }
 

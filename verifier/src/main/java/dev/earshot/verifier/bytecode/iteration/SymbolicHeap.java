@@ -3,7 +3,6 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
-import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.SymbolicCollections;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -307,15 +306,6 @@ final class SymbolicHeap {
 
     /** The object as a value. */
     static Val snapshot(Call call, Val value) {
-        if (value instanceof Val.Opaque view
-                && view.content() instanceof SetAndMapMeanings.View of
-                && of.part().equals("keySet")
-                && call.target().kind == Target.Kind.SEND) {
-            boolean mayCompare = keyed(call, of.map()).origin().mayCompare();
-            Datum.Keyed keys =
-                    SetAndMapMeanings.asSet(call, value).from(new Datum.Origin(Set.class, mayCompare, Set.of()));
-            return new Val.Data(lent(keys, lend(call, of.map(), 0)));
-        }
         if (value instanceof Val.Either either) {
             return Conditionals.join(
                     either.condition(),

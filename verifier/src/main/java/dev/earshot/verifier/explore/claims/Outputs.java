@@ -5,8 +5,8 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.verifier.explore.state.Chosen;
 import dev.earshot.verifier.explore.state.CoordinatorTable;
@@ -166,7 +166,7 @@ final class Outputs<P extends RoundProcess<?, ?>> {
             defined = false;
         }
         chosen.checkAsked();
-        if (!Content.keys(protocol.fields().values(host.process())).equals(Content.keys(locals.values(local)))) {
+        if (!StateKey.of(protocol.fields().values(host.process())).equals(StateKey.of(locals.values(local)))) {
             throw new ProtocolException(
                     protocol.name() + ".output() changed the state; output() reads the state, only update changes it");
         }

@@ -9,7 +9,6 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.loading.RoundFieldComparison;
 import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.engine.parts.SequencePart;
-import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
@@ -114,9 +113,7 @@ public record CodeFacts(
         everything.call("output", OUTPUT, Reach.Because.OF_CLAIM);
         claims.forEach(claim -> everything.objects().of(claim, "a claim", Reach.Because.OF_CLAIM));
         everything.finish();
-        if (everything.mutatingClaim() != null
-                && protocol.fields().fields().stream()
-                        .anyMatch(field -> ValueType.of(field.getGenericType()).isMutable())) {
+        if (everything.mutatingClaim() != null && protocol.fields().isMutable()) {
             everything.doubt(
                     everything.mutatingClaim() + " is called by a claim and may change a collection of the state");
         }

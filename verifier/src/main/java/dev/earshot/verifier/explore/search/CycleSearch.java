@@ -4,8 +4,8 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
-import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.claims.ClaimChecks;
@@ -246,7 +246,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
 
     private static List<Object> contents(List<List<Object>> state) {
         return state.stream()
-                .<Object>map(process -> Content.keys(process.toArray()))
+                .<Object>map(process -> StateKey.of(process.toArray()))
                 .toList();
     }
 

@@ -7,10 +7,10 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.StateClaim;
-import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.explore.independence.CodeFacts;
@@ -249,7 +249,7 @@ public final class LassoCheck<P extends RoundProcess<?, ?>> {
                 .map(growing::leftOut)
                 .map(fields -> {
                     phases.clocks().fields().keySet().forEach(timestamp -> fields[timestamp] = 0);
-                    return Content.keys(fields);
+                    return StateKey.of(fields);
                 })
                 .toList();
     }

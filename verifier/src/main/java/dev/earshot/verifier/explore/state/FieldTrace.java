@@ -1,7 +1,7 @@
 package dev.earshot.verifier.explore.state;
 
 import dev.earshot.specs.RoundOrder;
-import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.verifier.bytecode.tracing.TracedProtocol;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -202,8 +202,8 @@ public final class FieldTrace {
         for (Map.Entry<DeadFields.Situation, Node> entry : nodes.entrySet()) {
             int place = entry.getKey().place();
             for (int local : entry.getValue().reached.stream().toArray()) {
-                merged.add(List.of(place, Content.keys(more.reset(place, locals.values(local)))));
-                stored.add(List.of(place, Content.keys(dead.reset(place, locals.values(local)))));
+                merged.add(List.of(place, StateKey.of(more.reset(place, locals.values(local)))));
+                stored.add(List.of(place, StateKey.of(dead.reset(place, locals.values(local)))));
             }
         }
         return merged.size() < stored.size() ? Optional.of(more) : Optional.empty();

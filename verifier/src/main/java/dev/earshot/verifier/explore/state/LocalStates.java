@@ -2,19 +2,19 @@ package dev.earshot.verifier.explore.state;
 
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.CompositeValues;
-import dev.earshot.specs.engine.values.StateAliases;
+import dev.earshot.specs.engine.values.Mutability;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
+import dev.earshot.specs.lockstep.StateKey;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** The states of single processes met so far, compared by content, each with a number; shared by all threads. */
 public final class LocalStates {
-    private final Map<Object, Integer> ids = new HashMap<>();
+    private final Map<StateKey, Integer> ids = new HashMap<>();
     private volatile Object[][] values = new Object[64][];
     private int size;
     private volatile long bytes;
@@ -29,12 +29,7 @@ public final class LocalStates {
 
     /** The number of the state with these field values. */
     public synchronized int id(Object[] state) {
-        Object key = Content.keys(state);
-        List<Integer> aliases = StateAliases.pattern(state);
-        if (!aliases.isEmpty()) {
-            // a change shows in all places that hold the object, and not so in an equal state without aliases
-            key = Map.entry(key, aliases);
-        }
+        StateKey key = StateKey.of(state);
         Integer known = ids.get(key);
         if (known != null) {
             return known;
@@ -57,7 +52,7 @@ public final class LocalStates {
             if (CompositeValues.isComposite(value)) {
                 Object[] parts = CompositeValues.of(value);
                 count += elements(parts)
-                        + (CollectionTraits.isOne(value) || CompositeValues.canChange(value) ? parts.length + 2 : 0);
+                        + (CollectionTraits.isOne(value) || Mutability.canChange(value) ? parts.length + 2 : 0);
             }
         }
         return count;

@@ -3,8 +3,10 @@ package dev.earshot.verifier.explore.state;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.explore.independence.CodeFacts;
 import dev.earshot.verifier.explore.independence.ConditionFacts;
 import dev.earshot.verifier.explore.independence.SenderUse;
@@ -12,7 +14,6 @@ import dev.earshot.verifier.explore.independence.TimestampAbstraction;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
@@ -133,6 +134,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
 
     /** Whether values could be alike: whether their type tells nothing but equality, and they are few. */
     private static boolean couldBeAlike(Setup<?> setup) {
+        ValueType input = TypeResolver.of(setup.protocol().type()).input();
         return !setup.protocol().isAltered()
                 // an origin may hold any values, and not only inputs
                 && setup.origin().isEmpty()
@@ -141,10 +143,8 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 && setup.domain().size() <= MOST_VALUES_PERMUTED
                 && new HashSet<>(Content.keys(setup.domain().toArray())).size()
                         == setup.domain().size()
-                && TypeArguments.of(setup.protocol().type())
-                                .get(RoundProcess.class.getTypeParameters()[0])
-                        instanceof TypeVariable<?> input
-                && Arrays.equals(input.getBounds(), new Type[] {Object.class});
+                && input.kind() == ValueKind.VARIABLE
+                && Arrays.equals(input.variable().getBounds(), new Type[] {Object.class});
     }
 
     private static SenderOrder order(Kept kept, boolean canBeOpen) {

@@ -10,8 +10,8 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.verifier.explore.state.Chosen;
 import dev.earshot.verifier.explore.state.LocalStates;
@@ -204,7 +204,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
     }
 
     private void requireUnchanged(ProcessHost<P> host) {
-        if (!Content.keys(protocol.fields().values(host.process())).equals(Content.keys(locals.values(key[3])))) {
+        if (!StateKey.of(protocol.fields().values(host.process())).equals(StateKey.of(locals.values(key[3])))) {
             throw new ProtocolException(where() + " changed the state; enough reads the state, only update changes it");
         }
     }

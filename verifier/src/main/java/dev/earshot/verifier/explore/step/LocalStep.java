@@ -8,8 +8,10 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.Mutability;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateKey;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.verifier.explore.independence.SenderUse;
 import dev.earshot.verifier.explore.question.Deadline;
@@ -97,7 +99,6 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private final VectorTable triedPicks;
 
     private final int[] sorted;
-    private final UndeclaredMutableCheck uncopied;
     /** The local states that this step has looked into. Trials and earlier searches number states without symmetry too. */
     private final BitSet inspected = new BitSet();
     /** Of the process that was placed last; null if nothing is traced. */
@@ -130,7 +131,6 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         this.forgetsOrder = plan.forgetsOrder();
         this.triedPicks = plan.triesPicks() ? new VectorTable(n + 4) : null;
         this.sorted = new int[n];
-        this.uncopied = new UndeclaredMutableCheck(protocol);
         messages.add(null);
         messageKeys.add(null);
     }
@@ -212,6 +212,10 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     }
 
     private int local(P process) {
+        // the explorer's values of type variables are numbers
+        protocol.fields().changeableOfVariable(process).ifPresent(refusal -> {
+            throw refusal;
+        });
         return local(protocol.fields().values(process));
     }
 
@@ -223,7 +227,6 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private int local(Object[] values) {
         int id = locals.id(values);
         if (!inspected.get(id)) {
-            uncopied.refuseInState(values);
             if (symmetric) {
                 for (Object value : values) {
                     Identities.refuse(value);
@@ -277,7 +280,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
             return null;
         }
         chosen.checkAsked();
-        if (!Content.keys(protocol.fields().values(host.process())).equals(Content.keys(locals.values(local)))) {
+        if (!StateKey.of(protocol.fields().values(host.process())).equals(StateKey.of(locals.values(local)))) {
             throw new ProtocolException(protocol.name() + "." + protocol.roundName(round)
                     + ".send changed the state; send reads the state, only update changes it");
         }
@@ -317,13 +320,9 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         if (symmetric) {
             Identities.refuse(message);
         }
-        uncopied.refuseInMessage(message);
         messages.add(message);
         // a message stands for itself if nothing in it can change
-        messageKeys.add(
-                repeats || CompositeValues.any(message, part -> part != null && CompositeValues.canChange(part))
-                        ? key
-                        : message);
+        messageKeys.add(repeats || CompositeValues.any(message, Mutability::canChange) ? key : message);
         messageIds.put(key, messages.size() - 1);
         return messages.size() - 1;
     }

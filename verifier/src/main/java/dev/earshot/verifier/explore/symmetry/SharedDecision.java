@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.symmetry;
 
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.Mutability;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -94,7 +95,7 @@ public final class SharedDecision {
 
     private int number(Object decision) {
         return numbers.computeIfAbsent(Content.key(decision), key -> {
-            if (CompositeValues.any(decision, part -> part != null && CompositeValues.canChange(part))) {
+            if (CompositeValues.any(decision, Mutability::canChange)) {
                 // another field may hold the same object, and change the decision of one process only
                 throw Refinement.decisionsApart("a decision is an object that can change");
             }

@@ -626,9 +626,30 @@ final class Toys {
         }
     }
 
-    static final class Odds extends Sequence<Odd, Odd, Echo<Odd>, Echo<Odd>> {
+    /** Drops its input, so that no output of the sequence holds it. */
+    static final class Dropping<V> extends DecidingProcess<V, Integer> {
+        @Override
+        protected void init(V input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Step());
+        }
+
+        final class Step extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                decide(0);
+            }
+        }
+    }
+
+    static final class Odds extends Sequence<Odd, Integer, Echo<Odd>, Dropping<Odd>> {
         Odds() {
-            super(new Echo<>(), 1, new Echo<>());
+            super(new Echo<>(), 1, new Dropping<>());
         }
     }
 

@@ -52,7 +52,7 @@ class WholeRunSamplerTest {
         ALIAS("field seen of p"),
         ALIAS_IN_LARGE_GROUPS("field seen of p"),
         SORTED_BY_PROCESS("\"every operation is defined\" of Twin is proved"),
-        RANGE_OF_FIELD("holds a view of field own"),
+        RANGE_OF_FIELD("holds a view of another collection"),
         AFTER_MANY_ROUNDS("field seen of p");
 
         final String symptom;
@@ -154,7 +154,7 @@ class WholeRunSamplerTest {
         assertThat(catchThrowable(() -> run.step(HeardOfSets.complete(5))))
                 .hasMessage(
                         "field shown of " + Twin.class.getName() + " (stored at " + stores
-                                + ") holds a view of field own, which a stored state cannot keep; copy the view into a new collection");
+                                + ") holds a view of another collection, which no copy would follow; write new ArrayList<>(view)");
     }
 
     @Test

@@ -1,14 +1,15 @@
-package dev.earshot.specs.engine.types;
+package dev.earshot.specs.engine.values;
 
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
-import java.lang.reflect.Array;
+import dev.earshot.specs.engine.types.TypePath;
+import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import java.lang.reflect.TypeVariable;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks inputs against what proofs assume of a comparable type variable: that its values are totally ordered,
@@ -93,7 +93,7 @@ public final class TotalOrderCheck {
                 values.computeIfAbsent(variable, any -> new ArrayList<>()).add(value);
             }
         };
-        views.forEach(view -> inputs.forEach(input -> collect(view, input, found)));
+        views.forEach(view -> inputs.forEach(input -> CompositeValues.forEachOfVariable(view, input, found)));
         values.forEach((variable, all) -> fault(all).ifPresent(fault -> {
             throw refusal("the inputs", variable, fault);
         }));
@@ -110,40 +110,6 @@ public final class TotalOrderCheck {
     /** Whether the natural order of this class is total, and consistent with {@code equals}. */
     public static boolean isKnownToBeOrdered(Class<?> type) {
         return ORDERED.contains(type) || Enum.class.isAssignableFrom(type);
-    }
-
-    /** Gives each part of the value that is declared as a type variable, with that variable. */
-    public static void collect(ValueType type, @Nullable Object value, BiConsumer<TypeVariable<?>, Object> values) {
-        if (value == null || !type.raw().isInstance(value)) {
-            return;
-        }
-        switch (type.kind()) {
-            case VARIABLE -> values.accept(type.variable(), value);
-            case OPTIONAL -> ((Optional<?>) value).ifPresent(it -> collect(type.content(), it, values));
-            case PID_MAP -> ((PidMap<?>) value).values().forEach(it -> collect(type.content(), it, values));
-            case LIST, SET, COLLECTION -> ((Collection<?>) value).forEach(it -> collect(type.content(), it, values));
-            case MAP ->
-                ((Map<?, ?>) value).forEach((key, it) -> {
-                    collect(type.arguments().get(0), key, values);
-                    collect(type.arguments().get(1), it, values);
-                });
-            case ARRAY -> {
-                for (int i = 0; i < Array.getLength(value); i++) {
-                    collect(type.content(), Array.get(value, i), values);
-                }
-            }
-            case SEALED -> type.alternatives().forEach(each -> collect(each, value, values));
-            case RECORD, OBJECT -> {
-                @Nullable
-                Object[] parts = value instanceof Record
-                        ? RecordReflection.of(type.raw()).parts(value)
-                        : ObjectReflection.of(type.raw()).parts(value);
-                for (int i = 0; i < parts.length; i++) {
-                    collect(type.components().get(i).type(), parts[i], values);
-                }
-            }
-            default -> {}
-        }
     }
 
     /** What is wrong with the order of these values, as a clause. */

@@ -1,4 +1,4 @@
-package dev.earshot.specs.engine.types;
+package dev.earshot.specs.engine.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
