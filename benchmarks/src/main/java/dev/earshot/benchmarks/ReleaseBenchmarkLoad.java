@@ -20,12 +20,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The work that {@link ReleaseCpuBenchmark} gives to each release. Only the rows of Akka need more than the API of the first simulation. */
+/** The work that {@link ReleaseCpuBenchmark} gives to each release. Only the rows of Akka and of a member need more than the API of the first simulation. */
 @NullMarked
 public final class ReleaseBenchmarkLoad {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -36,6 +37,14 @@ public final class ReleaseBenchmarkLoad {
     public static LongUnaryOperator of(String engine, String algorithm, int n, int inFlight) throws IOException {
         if (engine.startsWith("akka-")) {
             return onAllThreads(EmbeddedModeBenchmark.engine(engine.substring("akka-".length()), inFlight));
+        }
+        if (engine.equals("lock-step") || engine.equals("member")) {
+            LongConsumer steps = engine.equals("member") ? StepLoad.onMember() : StepLoad.inLockstep(algorithm, n);
+            return instances -> {
+                long before = cpuOfThreads();
+                steps.accept(instances);
+                return cpuOfThreads() - before;
+            };
         }
         Protocol<?> protocol = algorithm.equals("LastVoting")
                 ? Protocol.of(LastVoting<Integer>::new)

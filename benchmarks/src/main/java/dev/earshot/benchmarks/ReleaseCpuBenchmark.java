@@ -27,7 +27,10 @@ public final class ReleaseCpuBenchmark {
             "constant LastVoting 5 1",
             "constant LastVoting 5 100",
             "random LastVoting 5 1",
-            "random OneThirdRule 5 100");
+            "random OneThirdRule 5 100",
+            "lock-step LastVoting 3 1",
+            "lock-step Table 3 1",
+            "member Table 1 150");
 
     /** Rows of {@link EmbeddedModeBenchmark}, for releases from 0.5.0 on. */
     private static final List<String> AKKA_ROWS = List.of(
