@@ -90,7 +90,7 @@ public final class Identity {
                 ? BehaviourHash.of(protocol, n, values, Duration.ofSeconds(BehaviourHash.PATIENCE_SECONDS))
                 : BehaviourHash.unknown("its @Revision says so");
         entries.put(behaviour.getKey(), behaviour.getValue());
-        List<ProcessConstants.Constant> fields = ProcessConstants.madeBy(protocol::make);
+        List<ProcessConstants.Constant> fields = ProcessConstants.ofFirstRecipe(protocol::make);
         List<String> constants = isCompared ? finals(fields) : List.of();
         if (!constants.isEmpty()) {
             entries.put(IdentityKeys.CONSTANTS, TypeLayouts.joined(constants.stream()));
@@ -214,7 +214,8 @@ public final class Identity {
      */
     public Optional<String> differenceForReader(Identity other) {
         Map<String, String> compared = new LinkedHashMap<>(entries);
-        compared.keySet().removeAll(List.of(IdentityKeys.INSTRUCTIONS, IdentityKeys.FIELDS));
+        compared.keySet()
+                .removeAll(List.of(IdentityKeys.INSTRUCTIONS, IdentityKeys.FIELDS, IdentityKeys.FIELDS_WITH_ATOMS));
         return new Identity(compared).difference(other);
     }
 

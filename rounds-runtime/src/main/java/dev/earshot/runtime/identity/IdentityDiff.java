@@ -140,10 +140,11 @@ final class IdentityDiff {
     }
 
     private Optional<String> fields() {
-        if (isRevised() || !differs(IdentityKeys.FIELDS)) {
+        String key = differs(IdentityKeys.FIELDS_WITH_ATOMS) ? IdentityKeys.FIELDS_WITH_ATOMS : IdentityKeys.FIELDS;
+        if (isRevised() || !differs(key)) {
             return Optional.empty();
         }
-        return Optional.of(contrast("a new process has", here.get(IdentityKeys.FIELDS), there.get(IdentityKeys.FIELDS))
+        return Optional.of(contrast("a new process has", here.get(key), there.get(key))
                 + "; construct the algorithm with the same arguments. If the two are safe in one group, declare "
                 + compatibleRevision() + ". " + newGroup());
     }

@@ -24,6 +24,8 @@ final class IdentityKeys {
     static final String METHODS = "methods-1";
     /** The values of all fields of a new process, other than parameters. */
     static final String FIELDS = "fields-1";
+    /** The same with the values of all atoms, such as durations; absent if that adds nothing. */
+    static final String FIELDS_WITH_ATOMS = "fields-2";
     /** The hashes of the frozen runs. Another recipe gets another key, and is stored beside this one. */
     static final String BEHAVIOUR = "behaviour-1";
     /** The final fields, for a side without {@link #FIELDS}; absent if there are none, or behaviour is not compared. */

@@ -57,9 +57,16 @@ final class InstructionHash {
                 IdentityKeys.METHODS,
                 TypeLayouts.joined(IntStream.range(0, parts.size())
                         .mapToObj(i -> parts.get(i).name() + " " + hashes.get(i).substring(0, DIGITS))));
-        entries.put(
-                IdentityKeys.FIELDS,
-                TypeLayouts.joined(constants.stream().filter(hash::counts).map(InstructionHash::text)));
+        String fields = hash.counted(constants);
+        String withAtoms = hash.counted(ProcessConstants.madeBy(protocol::make));
+        entries.put(IdentityKeys.FIELDS, fields);
+        if (!withAtoms.equals(fields)) {
+            entries.put(IdentityKeys.FIELDS_WITH_ATOMS, withAtoms);
+        }
+    }
+
+    private String counted(List<ProcessConstants.Constant> constants) {
+        return TypeLayouts.joined(constants.stream().filter(this::counts).map(InstructionHash::text));
     }
 
     private List<ReachableInstructions.Part> parts(Protocol<?> protocol, BehaviourRun.Types types) {

@@ -10,6 +10,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,30 @@ class ConstantsIdentityTest {
     void a_constant_is_compared_even_if_behaviour_is_not() {
         assertThat(of(() -> new Uncompared(1)).difference(of(() -> new Uncompared(2))))
                 .isPresent();
+    }
+
+    static final class Leasing<T> extends Waiting {
+        final T lease;
+
+        Leasing(T lease) {
+            super(5_000);
+            this.lease = lease;
+        }
+    }
+
+    @Test
+    void an_atom_is_compared_by_its_value_in_an_entry_of_its_own() {
+        Identity hour = of(() -> new Leasing<>(Duration.ofHours(1)));
+        Identity day = of(() -> new Leasing<>(Duration.ofDays(1)));
+
+        assertThat(hour.entries())
+                .containsEntry("fields-1", "patience = 5000; initially waited = 0; lease = a Duration")
+                .containsEntry("fields-2", "patience = 5000; initially waited = 0; lease = PT1H");
+        assertThat(PATIENT.entries()).doesNotContainKey("fields-2");
+        assertThat(hour.difference(day).orElseThrow()).contains("PT1H", "PT24H");
+        assertThat(hour.differenceForReader(day)).isEmpty();
+        assertThat(hour.difference(edited(hour, entries -> entries.remove("fields-2"))))
+                .isEmpty();
     }
 
     /** An application with an algorithm as an inner class. */

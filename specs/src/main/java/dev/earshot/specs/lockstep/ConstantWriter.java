@@ -6,9 +6,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.SerializedLambdas;
-import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.ValueKind;
-import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.engine.values.Mutability;
 import java.lang.invoke.SerializedLambda;
@@ -71,13 +69,14 @@ final class ConstantWriter {
     /** With those, enums and the package {@code java.time}, the leaves of what is written of an enclosing object. */
     private static final Set<Class<?>> NAMED = Set.of(URI.class, Locale.class);
 
-    /** Whether the type of the field at hand allows other atoms, which are then written as their text too. */
-    private boolean spellsAtoms;
+    /** Whether all other atoms are written as their text too, and not as their class. */
+    private final boolean spellsAtoms;
 
     /** The process and its parts, to which rounds and helpers refer, and the objects that are being written. */
     private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    ConstantWriter(List<?> processes) {
+    ConstantWriter(List<?> processes, boolean spellsAtoms) {
+        this.spellsAtoms = spellsAtoms;
         entered.addAll(processes);
     }
 
@@ -127,17 +126,6 @@ final class ConstantWriter {
                 || NAMED.contains(type)
                 || value instanceof Enum<?>
                 || (!type.isArray() && type.getPackageName().equals("java.time"));
-    }
-
-    /** The value of a field of a process. */
-    ConstantText of(Field field, @Nullable Object value) {
-        spellsAtoms = TypePath.of(ValueType.of(field.getGenericType()))
-                .firstNamed(type -> (type.kind() == ValueKind.OTHER && type.raw() != Comparable.class)
-                        || Atom.of(type.raw()).isPresent())
-                .isPresent();
-        ConstantText text = of(value);
-        spellsAtoms = false;
-        return text;
     }
 
     ConstantText of(@Nullable Object value) {

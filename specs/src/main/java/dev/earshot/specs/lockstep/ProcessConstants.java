@@ -102,8 +102,17 @@ public final class ProcessConstants {
 
     /** The constants of the processes that the supplier makes. No other constructor runs. */
     public static List<Constant> madeBy(Supplier<? extends RoundProcess<?, ?>> maker) {
-        Set<String> ofNext = keys(read(maker.get()));
-        return read(maker.get()).stream()
+        return madeBy(maker, true);
+    }
+
+    /** The same as recipe 1 of the identity has them: of an atom such as a {@code Duration}, only the class. */
+    public static List<Constant> ofFirstRecipe(Supplier<? extends RoundProcess<?, ?>> maker) {
+        return madeBy(maker, false);
+    }
+
+    private static List<Constant> madeBy(Supplier<? extends RoundProcess<?, ?>> maker, boolean spellsAtoms) {
+        Set<String> ofNext = keys(read(maker.get(), spellsAtoms));
+        return read(maker.get(), spellsAtoms).stream()
                 .map(it -> ofNext.contains(it.key())
                         ? it
                         : new Constant(it.name(), it.kind(), it.part(), it.field(), ConstantText.VARYING))
@@ -138,11 +147,11 @@ public final class ProcessConstants {
         return constants.stream().map(Constant::key).collect(Collectors.toSet());
     }
 
-    private static List<Constant> read(RoundProcess<?, ?> process) {
+    private static List<Constant> read(RoundProcess<?, ?> process, boolean spellsAtoms) {
         ProcessHost.bind(process, 1, Pid.of(0), Coordinators.rotating(1), Coins.none());
         List<SequencePart> parts = SequencePart.of(process).all().toList();
         ConstantWriter writer =
-                new ConstantWriter(parts.stream().map(part -> part.in(process)).toList());
+                new ConstantWriter(parts.stream().map(part -> part.in(process)).toList(), spellsAtoms);
         List<Constant> constants = new ArrayList<>();
         for (SequencePart part : parts) {
             addFields(part, part.in(process), writer, constants);
@@ -178,7 +187,7 @@ public final class ProcessConstants {
                     StateFields.isState(field) ? Kind.INITIAL : Kind.FINAL,
                     part,
                     Optional.of(field),
-                    writer.of(field, value)));
+                    writer.of(value)));
         }
     }
 }
