@@ -9,6 +9,7 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.itf.ItfFile;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -170,6 +172,76 @@ class ValuesTest {
 
         assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
         assertThat(ran.both()).containsIgnoringWhitespaces("the output holds a Paid, which has its own equals");
+    }
+
+    static class Priced {
+        final int price = 1;
+
+        @Override
+        public final boolean equals(Object other) {
+            return other instanceof Priced priced && priced.price == price;
+        }
+
+        @Override
+        public final int hashCode() {
+            return price;
+        }
+    }
+
+    static final class Dated extends Priced {
+        final int epoch;
+
+        Dated(int epoch) {
+            this.epoch = epoch;
+        }
+    }
+
+    static final class Epoch extends RoundProcess<Integer, Dated> {
+        boolean done;
+        int epoch;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Count());
+        }
+
+        @Override
+        protected Optional<Dated> output() {
+            return done ? Optional.of(new Dated(epoch)) : Optional.empty();
+        }
+
+        final class Count extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                epoch = round();
+                done |= in.isMajority();
+            }
+        }
+
+        static final class Claims implements Specification<Epoch> {
+            @Override
+            public void specify(Spec<Epoch> spec) {
+                spec.invariant(
+                        "in its epoch", g -> g.forAll(p -> !p.done || p.output().get().epoch == p.epoch));
+            }
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void and_one_that_holds_an_object_which_inherits_such_an_equals() {
+        Ran ran = Ran.in(folder, "verify", Epoch.class.getName());
+
+        assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
+        assertThat(ran.both()).containsIgnoringWhitespaces("the output holds a Dated, which has its own equals");
     }
 
     /** Sends a view only in groups that no cross-check runs. */

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.bytecode;
 
+import dev.earshot.specs.engine.types.ValueKind;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
@@ -69,15 +71,21 @@ final class Output {
         DatumParts.all(output)
                 .filter(Datum.Product.class::isInstance)
                 .map(part -> ((Datum.Product) part).type())
-                .filter(held -> held.isRecord() && !Equality.isStructural(held))
+                .filter(Output::hasOwnEquals)
                 .forEach(held -> machine.refusals.add(
                         machine.files
                                 .code(held, "equals", "(Ljava/lang/Object;)Z")
                                 .start(),
                         "the output holds a " + held.getSimpleName()
                                 + ", which has its own equals, so equal outputs could differ;"
-                                + " remove that equals, and leave out of the output what it ignores",
+                                + " put out a record without that equals, and leave out what it ignores",
                         "equals"));
+    }
+
+    private static boolean hasOwnEquals(Class<?> held) {
+        return held.isRecord()
+                ? !Equality.isStructural(held)
+                : ValueKind.of(held) == ValueKind.OBJECT && !ValueType.of(held).comparesIdentity();
     }
 
     /** Reads the code again, and keeps the reasons why that fails. {@link Purity} does not follow calls into parts. */

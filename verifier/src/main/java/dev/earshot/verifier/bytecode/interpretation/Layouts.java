@@ -215,7 +215,7 @@ final class Layouts {
             case CHAR, VOID, COLLECTION, OTHER ->
                 throw new Unreadable(
                         "type " + type.raw().getTypeName() + place.where()
-                                + " cannot be kept in a proof; use numbers, enums, records, lists, sets, maps, Optional, Pid or a type variable");
+                                + " cannot be kept in a proof; use numbers, enums, records, sealed interfaces, lists, sets, maps, Optional, Pid or a type variable");
         };
     }
 
