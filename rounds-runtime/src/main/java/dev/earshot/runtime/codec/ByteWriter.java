@@ -79,6 +79,11 @@ public final class ByteWriter {
         }
     }
 
+    /** Whether the value at hand must be one that every reader can read. */
+    boolean isLimited() {
+        return depth >= 0;
+    }
+
     /** Goes into a value that has others in it, where the reader does. */
     void enter() {
         if (++depth > CompositeValues.DEEPEST) {

@@ -75,7 +75,7 @@ public final class OutOfBandValueCodecs<V> {
         values = into;
         out.cut(0);
         for (int i = 0; i < fields.length; i++) {
-            fields[i].write(state[i], out);
+            out.writeLimited(fields[i], state[i]);
         }
         if (hasMutable) {
             AliasCodec.write(state, out);

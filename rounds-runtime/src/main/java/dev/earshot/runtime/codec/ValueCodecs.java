@@ -230,7 +230,7 @@ final class ValueCodecs {
         throw new ProtocolException(
                 "values of " + place.type() + place.where()
                         + " cannot be written as bytes; messages are records, enums, sealed"
-                        + " interfaces of these, boxed numbers, strings, Optional, collections and arrays, and a type parameter stands for one of them");
+                        + " interfaces of these, boxed numbers, strings, UUID, Instant, Optional, collections and arrays, and a type parameter stands for one of them");
     }
 
     private interface FromNumber {
@@ -428,9 +428,10 @@ final class ValueCodecs {
             if (codecs.length == 0) {
                 out.writeByte(0);
             }
+            Object[] parts = type.parts(value);
             out.enter();
             for (int i = 0; i < codecs.length; i++) {
-                Object part = type.get(value, i);
+                Object part = parts[i];
                 if (part == null && !nulls) {
                     throw new ProtocolException(value.getClass().getName() + "." + type.name(i)
                             + "() returns null in a message; send an Optional");
@@ -438,6 +439,22 @@ final class ValueCodecs {
                 codecs[i].write(part, out);
             }
             out.leave();
+            if (out.isLimited()) {
+                requireReadable(parts);
+            }
+        }
+
+        private void requireReadable(Object[] parts) {
+            try {
+                made(parts);
+            } catch (RecordReflection.Rejected e) {
+                throw new ProtocolException("a record cannot be read back, since " + e.getMessage()
+                        + "; move that code into a static method");
+            }
+        }
+
+        private Object made(Object[] parts) throws RecordReflection.Rejected {
+            return type.makeExactly(parts, (held, given) -> held != given && Content.differ(held, given));
         }
 
         @Override
@@ -452,7 +469,7 @@ final class ValueCodecs {
             }
             in.leave();
             try {
-                return type.makeExactly(parts, (held, given) -> held != given && Content.differ(held, given));
+                return made(parts);
             } catch (RecordReflection.Rejected e) {
                 throw new MalformedException(e.getMessage(), e.getCause());
             }

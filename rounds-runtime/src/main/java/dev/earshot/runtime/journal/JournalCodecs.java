@@ -65,11 +65,7 @@ public final class JournalCodecs {
     /** Lets the steps of the process fail if they leave a state that cannot be written. */
     <P extends RoundProcess<?, ?>> void guard(ProcessContext<P> context) {
         StateFields<P> fields = context.protocol().fields();
-        context.checkStates(process -> {
-            if (!fields.isPlain(process)) {
-                requireWritable(fields.held(process));
-            }
-        });
+        context.checkStates(process -> requireWritable(fields.held(process)));
     }
 
     private void requireWritable(Object[] state) {

@@ -178,7 +178,7 @@ class MessageCodecTest {
         assertThatThrownBy(() -> MessageCodec.of(Protocol.of(OfObjects::new)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("values of java.lang.Object cannot be written as bytes; messages are records, enums, sealed"
-                        + " interfaces of these, boxed numbers, strings, Optional, collections and arrays, and a type parameter stands for one"
+                        + " interfaces of these, boxed numbers, strings, UUID, Instant, Optional, collections and arrays, and a type parameter stands for one"
                         + " of them");
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A value that cannot be written as bytes fails its instance, and the member goes on. */
@@ -196,6 +197,64 @@ class UnwritableValuesTest {
                     .isInstanceOf(ProcessFailure.class)
                     .hasMessageContaining("nested deeper than 256");
             assertThat(group.decide(2, Chain.of(2))).containsExactly(Optional.of(Chain.of(2)));
+        }
+    }
+
+    /** Its constructor does not give back a large one from its component. */
+    record Bumped(int count) {
+        Bumped {
+            count = count > 1000 ? count + 1 : count;
+        }
+    }
+
+    /** Each of the inputs 1, 2 and 3 makes a value that only a reader, or a later write, would stumble over. */
+    static final class Bumping<V> extends DecidingProcess<V, Integer> {
+        Bumped kept;
+        V given;
+
+        @Override
+        @SuppressWarnings("unchecked")
+        protected void init(V input) {
+            kept = new Bumped(input.equals(1) ? 5000 : 0);
+            given = input.equals(2) ? (V) "none" : input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Bump());
+        }
+
+        final class Bump extends Round<Bumped> {
+            @Override
+            public void send(Outbox<Bumped> out) {
+                out.broadcast(new Bumped(given.equals(3) ? 5000 : 0));
+            }
+
+            @Override
+            public void update(Mailbox<Bumped> in) {
+                if (in.isComplete()) {
+                    decide(0);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, the constructor of Bumped changes the count",
+        "2, cannot store its state",
+        "3, cannot send a message"
+    })
+    void a_value_that_would_not_come_back_fails_its_step(int input, String cause) throws IOException {
+        try (var group = new FolderGroup<>(folder, 2, Bumping<Integer>::new, Integer.class).startAll()) {
+            assertThatThrownBy(() -> group.decide(1, input))
+                    .cause()
+                    .isInstanceOf(ProcessFailure.class)
+                    .hasMessageContaining(cause);
+            assertThat(group.decide(2, 0)).containsExactly(0, 0);
+            group.stop(0);
+            group.stop(1);
+            assertThat(group.startAll().decide(3, 0)).containsExactly(0, 0);
         }
     }
 
