@@ -9,6 +9,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.OrderedUpdates;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -66,8 +68,23 @@ class OwnInputTest {
                         .hasMessageContaining("the input of p0, Nominees[all=[p7]], is about a process outside p0..p0");
                 assertThatThrownBy(() -> engine.accept(new Nominees(Arrays.asList(Pid.of(0), null))), name)
                         .hasMessageContaining("the input of p0, Nominees[all=[p0, -]], holds null");
+                assertThatThrownBy(
+                                () -> engine.accept(new Nominees(List.copyOf(Collections.nCopies(100, Pid.of(7))))),
+                                name)
+                        .hasMessageContaining("the input of p0, a large Nominees, is about a process outside");
                 engine.accept(new Nominees(List.of(Pid.of(0))));
             });
         }
+    }
+
+    record Weights(PidMap<Integer> each) {}
+
+    @Test
+    void a_map_for_a_larger_group_is_about_processes_outside() {
+        Protocol<LastVoting<Weights>> protocol = Protocol.of(LastVoting<Weights>::new);
+
+        Lockstep.start(protocol, List.of(new Weights(PidMap.of(1, q -> 0))));
+        assertThatThrownBy(() -> Lockstep.start(protocol, List.of(new Weights(PidMap.of(2, q -> 0)))))
+                .hasMessageContaining("is about a process outside p0..p0");
     }
 }

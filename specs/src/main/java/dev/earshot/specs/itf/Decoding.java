@@ -210,9 +210,13 @@ final class Decoding {
         String name = type.raw().getSimpleName();
         Json content = Encoding.isTagged(type.raw()) ? tagged(json, name) : json;
         Json.Record object = expect.object(content, "a " + name);
-        Object[] parts = type.components().stream()
-                .map(each -> value(expect.member(object, each.name()), each.type()))
-                .toArray();
+        List<ValueType.Component> components = type.components();
+        Object[] parts = new Object[components.size()];
+        for (int i = 0; i < parts.length; i++) {
+            String field = components.get(i).name();
+            Json member = object.members().getOrDefault(Encoding.namesake(field, i), expect.member(object, field));
+            parts[i] = value(member, components.get(i).type());
+        }
         if (type.kind() == ValueKind.OBJECT) {
             return CompositeValues.make(type, parts);
         }

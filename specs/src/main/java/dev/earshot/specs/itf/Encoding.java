@@ -105,7 +105,7 @@ final class Encoding {
         };
     }
 
-    /** Whether a value has named its class, or has said that it may be asked for null. Version 7 has brought both. */
+    /** Whether a value has used what version 7 has brought: {@link #CLASS}, {@link #NULLS} or a {@link #namesake}. */
     boolean needsVersion7() {
         return needsVersion7;
     }
@@ -139,7 +139,7 @@ final class Encoding {
             case STRING, CHAR, PID -> Json.text(value.toString());
             case PID_MAP -> map(parts(value, type));
             case PID_SET -> set((PidSet) value);
-            case RECORD, OBJECT -> record(value, parts(value, type));
+            case RECORD, OBJECT -> record(value, parts(value, type), type != null);
             default ->
                 CompositeValues.isComposite(value)
                         ? container(value, parts(value, type))
@@ -203,10 +203,20 @@ final class Encoding {
         return Json.record("#set", Json.array(members));
     }
 
-    private static Json record(Object record, List<Json> parts) {
+    /** The member for a field that has the name of an earlier one, as a class and its superclass may have. */
+    static String namesake(String name, int index) {
+        return name + "#" + index;
+    }
+
+    private Json record(Object record, List<Json> parts, boolean isExact) {
         Map<String, Json> members = new LinkedHashMap<>();
         for (int i = 0; i < parts.size(); i++) {
-            members.put(CompositeValues.name(record.getClass(), i), parts.get(i));
+            String name = CompositeValues.name(record.getClass(), i);
+            if (isExact && members.containsKey(name)) {
+                name = namesake(name, i);
+                needsVersion7 = true;
+            }
+            members.put(name, parts.get(i));
         }
         Json plain = Json.record(members);
         return isTagged(record.getClass()) ? tagged(record.getClass().getSimpleName(), plain) : plain;

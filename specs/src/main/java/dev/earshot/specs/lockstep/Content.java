@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.engine.values.CompositeValues;
@@ -53,7 +54,9 @@ public final class Content {
     static boolean namesBeyond(Object value, int n) {
         return CompositeValues.any(
                 value,
-                part -> part instanceof Pid pid ? pid.index() >= n : part instanceof PidSet set && set.bound() > n);
+                part -> (part instanceof Pid pid && pid.index() >= n)
+                        || (part instanceof PidSet set && set.bound() > n)
+                        || (part instanceof PidMap<?> map && map.values().size() > n));
     }
 
     /** Whether the value has null for a part, at any depth. */

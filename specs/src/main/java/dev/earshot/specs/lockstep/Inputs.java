@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /** The inputs of an algorithm as text and as small sets of values. A generic value type is taken to be integers. */
 public final class Inputs {
+    private static final int LONGEST_SHOWN = 200;
+
     private final Class<?> type;
     private final ValueType resolved;
     /** The type with its type variables open. */
@@ -175,8 +177,10 @@ public final class Inputs {
     }
 
     private static IllegalArgumentException uncovered(Object input, int process, String fault) {
-        return new IllegalArgumentException(
-                "the input of " + Pid.of(process) + ", " + StateFields.show(input) + ", " + fault);
+        String text = StateFields.show(input);
+        String named =
+                text.length() > LONGEST_SHOWN ? "a large " + input.getClass().getSimpleName() : text;
+        return new IllegalArgumentException("the input of " + Pid.of(process) + ", " + named + ", " + fault);
     }
 
     /**
@@ -225,7 +229,7 @@ public final class Inputs {
                 throw new IllegalArgumentException("the input of " + Pid.of(process) + " is or holds a "
                         + innermostUnequal(given.get(i)).getClass().getTypeName()
                         + ", which can be changed, and has no copy that equals it; make it immutable, or compare its"
-                        + " content in equals, with a List or Bytes in place of an array");
+                        + " content in equals, with a List or Bytes in place of an array or a queue");
             }
         }
     }

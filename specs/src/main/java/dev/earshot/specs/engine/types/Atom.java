@@ -20,6 +20,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Currency;
+import java.util.IllformedLocaleException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -103,7 +104,11 @@ public enum Atom {
 
     /** All that code can observe of such a value. */
     public static String text(Object value) {
-        return value instanceof Locale locale ? locale.toLanguageTag() : value.toString();
+        // an ill-formed locale has no tag, and its text is refused when it is read
+        return value instanceof Locale locale
+                        && Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)
+                ? locale.toLanguageTag()
+                : value.toString();
     }
 
     /**
@@ -130,7 +135,7 @@ public enum Atom {
                 case ZONE -> ZoneId.of(text);
                 case DECIMAL -> new BigDecimal(text);
                 case CURRENCY -> Currency.getInstance(text);
-                case LOCALE -> Locale.forLanguageTag(text);
+                case LOCALE -> new Locale.Builder().setLanguageTag(text).build();
                 case RESOURCE -> URI.create(text);
                 case ADDRESS -> address(text);
                 case PATH -> Path.of(text);
@@ -139,7 +144,7 @@ public enum Atom {
         } catch (UnsupportedOperationException e) {
             throw new IllegalArgumentException(
                     "a " + typeName + " cannot be read from text; use a name or a number in its place", e);
-        } catch (IllegalArgumentException | DateTimeException | UnknownHostException e) {
+        } catch (IllegalArgumentException | IllformedLocaleException | DateTimeException | UnknownHostException e) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a " + typeName.substring(typeName.lastIndexOf('.') + 1)
                             + (hasSamples() ? " such as " + sample(0) : ""),

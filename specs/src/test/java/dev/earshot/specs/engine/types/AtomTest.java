@@ -70,6 +70,8 @@ class AtomTest {
         }
 
         assertThat(left).containsExactly(Atom.CLASS, Atom.ACTOR, Atom.CLASSIC_ACTOR);
+        assertThatThrownBy(() -> Atom.LOCALE.parse(Atom.text(new Locale("en", "USA"))))
+                .hasMessage("\"en_USA\" is not a Locale");
         assertThatThrownBy(() -> Atom.ACTOR.parse("a"))
                 .hasMessage(
                         "a akka.actor.typed.ActorRef cannot be read from text; use a name or a number in its place");
