@@ -68,7 +68,8 @@ public final class JournalCodecs {
         context.checkStates(process -> requireWritable(fields.held(process)));
     }
 
-    private void requireWritable(Object[] state) {
+    /** Throws an {@link UnwritableValueException} unless a state with these fields can be stored and read back. */
+    public void requireWritable(Object[] state) {
         try {
             states.requireWritable(state);
         } catch (RuntimeException e) {

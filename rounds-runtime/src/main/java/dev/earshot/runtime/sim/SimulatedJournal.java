@@ -1,5 +1,6 @@
 package dev.earshot.runtime.sim;
 
+import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Delay;
@@ -58,8 +59,25 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
         this.random = random;
         this.codecs = CODECS.get(context.protocol().type())
                 .computeIfAbsent(model.values(), values -> JournalCodecs.of(context.protocol(), values));
-        this.file = new JournalFile<>(disk, OWNER, context, codecs, RESULTS, FILE_BYTES);
+        this.file = opened();
         this.group = file.of(0);
+    }
+
+    private JournalFile<P> opened() {
+        JournalFile<P> opened = new JournalFile<>(disk, OWNER, context, codecs, RESULTS, FILE_BYTES);
+        context.checkStates(this::requireWritable);
+        return opened;
+    }
+
+    /** Values of another class are a mistake in the whole simulation, which {@link #keep} refuses. */
+    private void requireWritable(P process) {
+        try {
+            codecs.requireWritable(context.protocol().fields().held(process));
+        } catch (UnwritableValueException e) {
+            if (!(e.getCause() instanceof ClassCastException)) {
+                throw e;
+            }
+        }
     }
 
     @Override
@@ -117,7 +135,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
      * @param resumes whether a live instance is to go on; the others end
      */
     Recovered recover(LongPredicate resumes) {
-        file = new JournalFile<>(disk, OWNER, context, codecs, RESULTS, FILE_BYTES);
+        file = opened();
         group = file.of(0);
         file.recovered(0).live().keySet().stream()
                 .filter(number -> !resumes.test(number))
