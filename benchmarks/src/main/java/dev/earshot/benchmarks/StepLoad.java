@@ -95,7 +95,8 @@ final class StepLoad {
 
     /** Of {@code Table}, with a journal in a temporary folder. */
     static LongConsumer onMember() throws IOException {
-        Path file = Loopback.write(Files.createTempDirectory("earshot-steps"), 1, "");
+        // an instance with so many rounds rests, and they then end by their timeouts
+        Path file = Loopback.write(Files.createTempDirectory("earshot-steps"), 1, "policy.timeout = \"1ms\"");
         Member<Integer, Integer> member = Member.of(Table::new)
                 .notices(notice -> {})
                 .carrier(new NoPeers())

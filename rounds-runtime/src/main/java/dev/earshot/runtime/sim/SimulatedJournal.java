@@ -1,8 +1,8 @@
 package dev.earshot.runtime.sim;
 
-import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Journals;
 import dev.earshot.runtime.faults.PerLinkDelay;
