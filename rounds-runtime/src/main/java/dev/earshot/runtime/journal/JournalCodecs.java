@@ -9,7 +9,9 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -46,11 +48,14 @@ public final class JournalCodecs {
     private final Codec<Object[]> states;
     private final Codec<Object> results;
     private final boolean hasAliases;
+    private final boolean hasTrustedTypes;
 
     private JournalCodecs(Protocol<?> protocol, Class<?> values) {
         this.states = Codec.ofStates(protocol, values);
         this.results = Codec.ofOutputs(protocol, values);
         this.hasAliases = AliasCodec.isNeeded(protocol);
+        this.hasTrustedTypes = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
+                .allMatch(TrustedTypes::includes);
     }
 
     /**
@@ -65,13 +70,16 @@ public final class JournalCodecs {
     /** Lets the steps of the process fail if they leave a state that cannot be written. */
     <P extends RoundProcess<?, ?>> void guard(ProcessContext<P> context) {
         StateFields<P> fields = context.protocol().fields();
-        context.checkStates(process -> requireWritable(fields.held(process)));
+        context.checkStates(process -> requireWritable(fields, process));
     }
 
-    /** Throws an {@link UnwritableValueException} unless a state with these fields can be stored and read back. */
-    public void requireWritable(Object[] state) {
+    /** Throws an {@link UnwritableValueException} unless the state can be stored and read back. */
+    public <P> void requireWritable(StateFields<P> fields, P process) {
+        if (hasTrustedTypes && fields.isPlain(process)) {
+            return;
+        }
         try {
-            states.requireWritable(state);
+            states.requireWritable(fields.held(process));
         } catch (RuntimeException e) {
             throw new UnwritableValueException("store its state", e);
         }

@@ -72,7 +72,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
     /** Values of another class are a mistake in the whole simulation, which {@link #keep} refuses. */
     private void requireWritable(P process) {
         try {
-            codecs.requireWritable(context.protocol().fields().held(process));
+            codecs.requireWritable(context.protocol().fields(), process);
         } catch (UnwritableValueException e) {
             if (!(e.getCause() instanceof ClassCastException)) {
                 throw e;

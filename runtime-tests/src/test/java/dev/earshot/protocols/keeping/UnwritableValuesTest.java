@@ -258,6 +258,42 @@ class UnwritableValuesTest {
         }
     }
 
+    static final class Keeping extends DecidingProcess<Integer, Integer> {
+        Bumped kept;
+
+        @Override
+        protected void init(Integer input) {
+            kept = new Bumped(input);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Show());
+        }
+
+        final class Show extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                decide(kept.count());
+            }
+        }
+    }
+
+    @Test
+    void so_it_does_in_a_state_without_type_variables() throws IOException {
+        try (var group = new FolderGroup<>(folder, 1, Keeping::new, Integer.class).startAll()) {
+            assertThatThrownBy(() -> group.decide(1, 5000))
+                    .cause()
+                    .hasMessageContaining("the constructor of Bumped changes the count");
+            assertThat(group.decide(2, 7)).containsExactly(7);
+        }
+    }
+
     record Note(String text) {}
 
     /** Sends and decides a note of so many characters. The input 0 sends null, and -1 decides it. */

@@ -201,6 +201,18 @@ public final class StateFields<P> {
     }
 
     /**
+     * Whether the state is so simple that bytes can hold it, if they can hold any value of its types.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isPlain(P process) {
+        return first == null
+                ? ownership == null || ownership.isPlain(process)
+                : first.isPlain(SequenceSide.FIRST.of(process)) && second.isPlain(SequenceSide.SECOND.of(process));
+    }
+
+    /**
      * Whether the compiler added the field, like the reference to the enclosing object. A variable that a local class
      * captures counts as the author's.
      */

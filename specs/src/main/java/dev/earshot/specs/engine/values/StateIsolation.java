@@ -104,6 +104,23 @@ public final class StateIsolation {
         return mayAlias;
     }
 
+    /** Whether the state has only fixed values, and containers of them without a comparator. */
+    public boolean isPlain(Object process) {
+        @Nullable Object[] values = held(process);
+        for (int f = 0; f < values.length; f++) {
+            Object value = values[f];
+            if (value == null || shapes[f].isFixed) {
+                continue;
+            }
+            if (!shapes[f].isFlat()
+                    || (CollectionTraits.isOne(value)
+                            && CollectionTraits.of(value).comparator() != null)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Copies of the values of the fields. */
     public @Nullable Object[] snapshot(Object process) {
         @Nullable Object[] values = held(process);
