@@ -139,7 +139,7 @@ class StateLawsTest {
             assertThat(run(each.getValue(), Engine.STORED)).as(source).isEqualTo(plain);
             if (plain.contains(REFUSED)) {
                 refused++;
-                assertThat(source).containsPattern("\\.subList|m\\.keySet|z\\.headMap|sorted\\.headSet");
+                assertThat(source).containsPattern("(a|\\(array\\))\\.subList|m\\.keySet|z\\.headMap|sorted\\.headSet");
             } else {
                 assertThat(plain).as(source).isEqualTo(run(each.getValue(), Engine.JAVA));
             }

@@ -73,7 +73,7 @@ final class StateSource {
                             "Arrays.asList(array.clone())",
                             "Arrays.asList(array).subList(0, 1)",
                             "a.subList(0, 0)",
-                            "new ArrayList<>(a).subList(0, 1)"),
+                            "new ArrayList<>(new ArrayList<>(a).subList(0, 1))"),
             "KEYS",
                     List.of(
                             "s",
@@ -82,8 +82,8 @@ final class StateSource {
                             "Collections.unmodifiableSet(s)",
                             "m.keySet()",
                             "sorted.headSet(1)",
-                            "new TreeSet<>(sorted).headSet(1)",
-                            "new HashMap<>(m).keySet()"),
+                            "new TreeSet<>(new TreeSet<>(sorted).headSet(1))",
+                            "new HashSet<>(new HashMap<>(m).keySet())"),
             "TABLE",
                     List.of(
                             "m",
@@ -91,7 +91,7 @@ final class StateSource {
                             "Collections.emptyMap()",
                             "Collections.unmodifiableMap(m)",
                             "m instanceof TreeMap<Integer, Integer> z ? z.headMap(1) : m",
-                            "new TreeMap<>(m).headMap(1)"),
+                            "new TreeMap<>(new TreeMap<>(m).headMap(1))"),
             "CHANGE",
                     List.of(
                             "a.add(x);",
