@@ -268,10 +268,10 @@ class UnwritableValuesTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Show());
+            return List.of(new Settle());
         }
 
-        final class Show extends Round<Integer> {
+        final class Settle extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
                 out.broadcast(0);
