@@ -20,8 +20,6 @@
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
-    <!-- Only its MVStore is used. The smaller h2-mvstore would duplicate the classes of an application's own H2. -->
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exporter-httpserver</artifactId></dependency>
@@ -33,6 +31,50 @@
 
   <build>
     <plugins>
+      <!-- MVStore defines a stored format, so an application must not choose its version: see ADR 0036. It is relocated
+           before the compilation, so that the tests and the other modules use the classes that the jar has. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>mvstore</id>
+            <phase>generate-sources</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <artifactSet>
+                <includes><include>com.h2database:h2-mvstore</include></includes>
+                <!-- this module's own jar, which does not exist yet -->
+                <excludes><exclude>dev.earshot:*</exclude></excludes>
+              </artifactSet>
+              <extraArtifacts><extraArtifact>com.h2database:h2-mvstore:2.5.252</extraArtifact></extraArtifacts>
+              <relocations>
+                <relocation><pattern>org.h2</pattern><shadedPattern>dev.earshot.shaded.h2</shadedPattern></relocation>
+              </relocations>
+              <outputFile>${project.build.directory}/shaded/mvstore.jar</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>mvstore</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <unzip src="${project.build.directory}/shaded/mvstore.jar" dest="${project.build.outputDirectory}">
+                  <patternset includes="dev/**/*.class"/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -14,7 +14,6 @@ open module dev.earshot.runtime {
     requires akka.cluster;
     requires akka.cluster.typed;
     requires akka.remote;
-    requires com.h2database;
     requires io.prometheus.metrics.exporter.httpserver;
     requires io.prometheus.metrics.model;
     requires jdk.httpserver;

@@ -62,7 +62,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.earshot.runtime.journal")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.h2..");
+            .resideInAPackage("dev.earshot.shaded.h2..");
 
     @ArchTest
     static final ArchRule only_the_tls_package_sees_bouncy_castle = noClasses()
@@ -120,7 +120,7 @@ class ArchitectureTest {
                     "com.sun.net.httpserver..",
                     "org.agrona.collections..",
                     "org.bouncycastle..",
-                    "org.h2..",
+                    "dev.earshot.shaded.h2..",
                     "io.micrometer..",
                     "io.prometheus..",
                     "org.apache.commons.statistics.distribution..");

@@ -1,13 +1,13 @@
 package dev.earshot.runtime.journal;
 
+import dev.earshot.shaded.h2.mvstore.MVStore;
+import dev.earshot.shaded.h2.mvstore.SingleFileStore;
+import dev.earshot.shaded.h2.store.fs.FilePath;
+import dev.earshot.shaded.h2.store.fs.disk.FilePathDisk;
 import java.nio.channels.FileChannel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.h2.mvstore.MVStore;
-import org.h2.mvstore.SingleFileStore;
-import org.h2.store.fs.FilePath;
-import org.h2.store.fs.disk.FilePathDisk;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -77,7 +77,6 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         this.codecs = codecs;
         codecs.guard(context);
         this.fileBytes = fileBytes;
-        disk.folder().ifPresent(any -> H2Version.require());
         this.archive =
                 disk.folder().map(folder -> ResultArchive.in(folder, codecs)).orElse(null);
         this.state = new JournalState(context.statesToKeep(), results, archive);

@@ -3,6 +3,7 @@ package dev.earshot.runtime.journal;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.storage.StorageVolume;
+import dev.earshot.shaded.h2.store.fs.FileBaseDefault;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileLock;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.h2.store.fs.FileBaseDefault;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,7 +1,6 @@
 package dev.earshot.runtime.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.member.ArchivedResults;
@@ -132,13 +131,5 @@ class ResultArchiveTest {
         }
 
         assertThat(refused).isGreaterThan(100);
-    }
-
-    @Test
-    void an_h2_with_an_older_format_is_refused() {
-        List.of("2.2.220 (2023-07-04)", "2.10.1").forEach(H2Version::require);
-        for (String version : List.of("1.4.200 (2019-10-14)", "2.1.214 (2022-06-13)", "none")) {
-            assertThatThrownBy(() -> H2Version.require(version)).hasMessageContaining("class path has " + version);
-        }
     }
 }
