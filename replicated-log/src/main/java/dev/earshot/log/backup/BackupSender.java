@@ -3,6 +3,7 @@ package dev.earshot.log.backup;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.store.LogStore;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.storage.ReadFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,9 @@ public final class BackupSender implements AutoCloseable {
                     .put(open.read(offset, length));
         } catch (IOException e) {
             close();
-            replica.snapshotUnreadable();
+            if (ReadFailure.of(e).isOfFile()) {
+                replica.snapshotUnreadable();
+            }
             return NOT_YET;
         }
         if (offset + length == open.size()) {

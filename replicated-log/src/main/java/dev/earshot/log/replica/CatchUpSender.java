@@ -133,7 +133,7 @@ final class CatchUpSender {
         } catch (IOException e) {
             end(to);
             waiting.put(to, snapshots.slot);
-            snapshots.unreadable();
+            snapshots.readFailed(e);
         }
     }
 

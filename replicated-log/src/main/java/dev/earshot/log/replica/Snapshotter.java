@@ -5,6 +5,7 @@ import dev.earshot.log.ports.StateMachinePort;
 import dev.earshot.log.store.LogStore;
 import dev.earshot.log.store.StoreIntegrity;
 import dev.earshot.log.store.WalEntry;
+import dev.earshot.runtime.storage.ReadFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -108,8 +109,15 @@ final class Snapshotter {
         try {
             return host.store.snapshot(replica.log);
         } catch (UncheckedIOException e) {
-            unreadable();
+            readFailed(e.getCause());
             return null;
+        }
+    }
+
+    /** A read of the last snapshot has failed. Unless the file is at fault, the next one may succeed. */
+    void readFailed(IOException e) {
+        if (ReadFailure.of(e).isOfFile()) {
+            unreadable();
         }
     }
 
@@ -179,7 +187,7 @@ final class Snapshotter {
         try (LogStore.Snapshot stored = host.store.snapshot(replica.log)) {
             size = stored == null ? 0 : stored.size();
         } catch (UncheckedIOException e) {
-            unreadable();
+            readFailed(e.getCause());
         }
     }
 

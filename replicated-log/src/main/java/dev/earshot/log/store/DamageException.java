@@ -1,11 +1,12 @@
 package dev.earshot.log.store;
 
+import dev.earshot.runtime.storage.DamagedFileException;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
-/** Bytes that were synced have changed or are gone. */
-final class DamageException extends IOException {
+/** Damage in the folder of a log, with advice. */
+final class DamageException extends DamagedFileException {
     private static final long serialVersionUID = 1L;
 
     private final String what;

@@ -1,5 +1,6 @@
 package dev.earshot.log.store;
 
+import dev.earshot.runtime.storage.ReadFailure;
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.engine.plumbing.Sha256;
 import java.io.IOException;
@@ -83,7 +84,11 @@ final class SnapshotStore {
         return slot == NONE ? null : SnapshotFile.open(volume, name(key(log), slot), slot);
     }
 
-    /** Reads a whole snapshot, and says what is wrong with it, if anything. */
+    /**
+     * Reads a whole snapshot, and says how it is damaged, if it is.
+     *
+     * @throws java.io.UncheckedIOException if it cannot be read for another reason
+     */
     @Nullable
     String check(String key) {
         long slot = slots.getOrDefault(key, NONE);
@@ -94,6 +99,9 @@ final class SnapshotStore {
             file.content().transferTo(OutputStream.nullOutputStream());
             return null;
         } catch (IOException e) {
+            if (ReadFailure.of(e) != ReadFailure.DAMAGE) {
+                throw DiskStore.explain(volume, e);
+            }
             condemn(name(key, slot));
             return DamageException.describe(name(key, slot), e);
         }

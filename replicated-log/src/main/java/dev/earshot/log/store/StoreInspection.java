@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -45,10 +46,7 @@ public final class StoreInspection {
         }
         meta = readMeta();
         snapshots = new SnapshotStore(volume, files, meta == null ? Map.of() : meta.snapshots());
-        snapshots.slots().keySet().stream()
-                .map(snapshots::check)
-                .filter(Objects::nonNull)
-                .forEach(problems::add);
+        checkSnapshots();
         if (meta == null || !scan(meta, files)) {
             entries.clear();
             WalEntryFormat format = new WalEntryFormat();
@@ -75,6 +73,17 @@ public final class StoreInspection {
         } catch (DamageException | NoSuchFileException e) {
             problems.add(DamageException.describe(StoreManifest.FILE, e));
             return null;
+        }
+    }
+
+    private void checkSnapshots() throws IOException {
+        try {
+            snapshots.slots().keySet().stream()
+                    .map(snapshots::check)
+                    .filter(Objects::nonNull)
+                    .forEach(problems::add);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

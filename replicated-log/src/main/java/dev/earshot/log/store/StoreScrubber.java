@@ -1,10 +1,9 @@
 package dev.earshot.log.store;
 
+import dev.earshot.runtime.storage.ReadFailure;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
@@ -55,7 +54,7 @@ final class StoreScrubber {
                     return false;
                 }
             } catch (IOException e) {
-                if (isDamage(e)) {
+                if (ReadFailure.of(e).isOfFile()) {
                     exclusively.accept(() -> condemn(target, DamageException.describe(target.name(), e), found));
                 }
             }
@@ -65,18 +64,13 @@ final class StoreScrubber {
         return pass.isEmpty();
     }
 
-    /** A file may fail to open for a lack of descriptors, and then its repair would fail too, and stop the store. */
-    private static boolean isDamage(IOException e) {
-        return e instanceof NoSuchFileException || !(e instanceof FileSystemException);
-    }
-
     private void begin(Consumer<String> found) throws IOException {
         try {
             if (!StoreManifest.read(volume).segments().equals(segments.listed())) {
                 throw new DamageException(volume, StoreManifest.FILE + " is not the one that was written last");
             }
         } catch (IOException e) {
-            if (isDamage(e)) {
+            if (ReadFailure.of(e).isOfFile()) {
                 found.accept(DamageException.describe(StoreManifest.FILE, e));
                 segments.checkpoint();
             }

@@ -2,6 +2,7 @@ package dev.earshot.log.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.log.data.BatchFormat;
 import dev.earshot.log.data.BatchItem;
@@ -23,14 +24,20 @@ import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.LogStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
+import dev.earshot.log.store.StoreInspection;
 import dev.earshot.log.store.WalEntry;
 import dev.earshot.log.transit.InFlightMessages;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.StorageVolume;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -38,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -383,6 +391,51 @@ class ReplicaHostTest {
 
         assertThat(sent(LogMessage.NotFounded.class)).isEmpty();
         assertThat(sent(LogMessage.Probed.class)).containsExactly(new LogMessage.Probed(2, 5, 0));
+    }
+
+    @Test
+    void a_snapshot_that_cannot_be_opened_for_a_lack_of_descriptors_is_not_damaged() throws IOException {
+        AtomicBoolean lacksDescriptors = new AtomicBoolean();
+        StorageVolume volume = withoutDescriptors(new SimulatedVolume(2), lacksDescriptors);
+        DiskStore store = DiskStore.open(volume, "p2", IDENTITY, () -> DISK, Runnable::run, () -> {}, 16 << 10);
+        isRepairing = true;
+        ReplicaHost member = host(store);
+        Replica log = member.open("a", new Stateless());
+        now += SETTINGS.timeout();
+        for (LogMessage message : List.of(new LogMessage.Status(true, false), snapshot(3))) {
+            LogPacket packet = new LogPacket("a", 1, 3, 0, 3, 0, List.of(message));
+            member.receive("p0", new LogFrame(DISK, 1, true, List.of(packet), 0, null));
+            member.step();
+            while (!syncs.isEmpty()) {
+                syncs.removeFirst().run();
+            }
+        }
+
+        lacksDescriptors.set(true);
+        assertThat(log.snapshot(3)).isNull();
+        assertThatThrownBy(() -> store.checkSnapshot("a")).hasMessageContaining("Too many open files");
+        assertThatThrownBy(() -> new StoreInspection(volume)).isInstanceOf(FileSystemException.class);
+        lacksDescriptors.set(false);
+
+        assertThat(store.damagedSnapshot("a")).isEqualTo(-1);
+        assertThat(log.snapshot(3)).extracting(LogStore.Snapshot::slot).isEqualTo(3L);
+    }
+
+    private static StorageVolume withoutDescriptors(StorageVolume volume, AtomicBoolean isOn) {
+        InvocationHandler handler = (self, method, values) -> {
+            if (isOn.get()
+                    && method.getName().equals("open")
+                    && values[0].toString().startsWith("snapshot")) {
+                throw new FileSystemException(values[0].toString(), null, "Too many open files");
+            }
+            try {
+                return method.invoke(volume, values);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        Class<?>[] types = {StorageVolume.class};
+        return (StorageVolume) Proxy.newProxyInstance(StorageVolume.class.getClassLoader(), types, handler);
     }
 
     @Test
