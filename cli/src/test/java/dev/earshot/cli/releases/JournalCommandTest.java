@@ -142,14 +142,14 @@ class JournalCommandTest {
         }
         change("votes/p1/journal", bytes -> {
             CRC32C sum = new CRC32C();
-            sum.update(bytes.put(24, (byte) 6).slice(4, 508));
+            sum.update(bytes.put(24, (byte) 7).slice(4, 508));
             bytes.putInt(0, (int) sum.getValue());
         });
 
         CommandResult later = journal("votes");
 
         assertThat(later.exit()).isEqualTo(2);
-        assertThat(later.out()).contains("has format 6, written by Earshot 0.2.0", " sound=2 misfit=1 ");
+        assertThat(later.out()).contains("has format 7, written by Earshot 0.2.0", " sound=2 misfit=1 ");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class ChannelStore extends SingleFileStore {
         ChannelPath path = new ChannelPath(channel);
         FilePath.register(path);
         try {
-            file.open(path.scheme + ":" + ResultArchive.FILE, false, null);
+            file.open(path.scheme + ":" + ResultTree.MAP, false, null);
         } finally {
             FilePath.unregister(path);
         }

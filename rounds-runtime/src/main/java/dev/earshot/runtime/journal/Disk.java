@@ -2,6 +2,7 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.api.Internal;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -51,6 +52,14 @@ public interface Disk extends AutoCloseable {
     default void perform(StorageVolume.Access change) throws IOException {
         change.run();
     }
+
+    /**
+     * Takes a file of the folder, to close it together with this disk.
+     *
+     * @hidden
+     */
+    @Internal
+    default void closeWith(Closeable file) {}
 
     @Override
     void close();

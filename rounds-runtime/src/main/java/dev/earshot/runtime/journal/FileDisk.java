@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ public final class FileDisk implements Disk {
     private final Path folder;
     private final Path file;
     private final StorageVolume volume;
+    private final List<Closeable> others = new ArrayList<>();
     private boolean locked;
 
     /** The innermost folder that was there before the lock. */
@@ -111,6 +113,17 @@ public final class FileDisk implements Disk {
         return Optional.of(volume);
     }
 
+    /**
+     * Takes a file of the folder, to close it together with this disk.
+     *
+     * @hidden
+     */
+    @Internal
+    @Override
+    public void closeWith(Closeable file) {
+        others.add(file);
+    }
+
     /** The message of a denied access is only the path. */
     static String reason(IOException e) {
         if (e instanceof ClosedByInterruptException) {
@@ -124,7 +137,9 @@ public final class FileDisk implements Disk {
 
     @Override
     public void close() {
-        for (Closeable open : new Closeable[] {channel, volume}) {
+        others.add(channel);
+        others.add(volume);
+        for (Closeable open : others) {
             try {
                 if (open != null) {
                     open.close();
@@ -133,6 +148,7 @@ public final class FileDisk implements Disk {
                 // all that is relied on was synced before
             }
         }
+        others.clear();
         if (locked && !existing.equals(folder) && Files.notExists(file)) {
             removeUnusedFolder();
         }

@@ -61,7 +61,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     private RefusedException failure;
 
     /**
-     * Reads what is on the disk, and writes nothing. The first sync replaces the file by one of the current format.
+     * Reads what is on the disk, and changes none of it. The first sync replaces the files by those of the current format.
      *
      * @param context names the process whose journal it is
      * @param results of each group, the results of this many ended instances are kept, or {@link ResultStore#ALL}
@@ -79,9 +79,12 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         this.fileBytes = fileBytes;
         this.archive =
                 disk.folder().map(folder -> ResultArchive.in(folder, codecs)).orElse(null);
+        if (archive != null) {
+            disk.closeWith(archive);
+        }
         this.state = new JournalState(context.statesToKeep(), results, archive);
         try {
-            disk.read().ifPresentOrElse(this::replay, () -> state.openArchive(new byte[0]));
+            disk.read().ifPresentOrElse(this::replay, () -> state.openArchive(new byte[0], false));
         } catch (IOException e) {
             throw new RefusedException("the journal " + disk + " cannot be opened: " + FileDisk.reason(e)
                     + "; name a folder that this user may read and write");
@@ -272,9 +275,12 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     private void checkpoint() throws IOException {
         byte[] checkpoint = state.checkpoint(header, codecs, fileBytes / FILE_BYTES_PER_RESULT_BYTE);
         if (state.archiveBytes > 0) {
-            disk.perform(archive::apply);
+            disk.perform(archive.applying());
         }
         log.replace(checkpoint, state.archiveBytes);
+        if (archive != null && archive.awaitsRename()) {
+            disk.perform(archive::rename);
+        }
     }
 
     /** How many bytes a recovery would read. */

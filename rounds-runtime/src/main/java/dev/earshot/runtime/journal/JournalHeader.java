@@ -80,6 +80,11 @@ record JournalHeader(int format, String release, int process, Identity identity)
         return format >= WITH_ARCHIVE;
     }
 
+    /** Whether only the values in the archive have checksums. */
+    boolean hasFormat5Archive() {
+        return format == WITH_ARCHIVE;
+    }
+
     String owner() {
         return "p" + process + " of " + identity;
     }

@@ -5,12 +5,15 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.member.ResultStore;
+import dev.earshot.runtime.storage.ReadFailure;
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -82,6 +85,8 @@ public final class JournalReport {
     private final int mostListed;
     private final Map<Integer, Results> results = new HashMap<>();
     private final StorageVolume folder;
+    private final SortedMap<Integer, Recovered> groups = new TreeMap<>();
+    private final List<ResultArchive> archives = new ArrayList<>();
     private JournalState state;
     private @Nullable JournalHeader header;
     private Optional<JournalCodecs> codecs = Optional.empty();
@@ -122,26 +127,48 @@ public final class JournalReport {
     private JournalState unbounded() {
         Function<byte[], Object> decoder =
                 bytes -> codecs.map(it -> it.resultOf(bytes)).orElse(bytes);
-        return new JournalState(1, ResultStore.ALL, new ResultArchive(folder, any -> new byte[0], decoder));
+        ResultArchive archive = new ResultArchive(folder, null, decoder);
+        archives.add(archive);
+        return new JournalState(1, ResultStore.ALL, archive);
     }
 
     private void readWithArchive(Path file) throws IOException {
         byte[] bytes = JournalFileReader.read(file);
         try {
-            read(bytes);
-            state.groups().forEach((group, journal) -> results.put(group, highestResults(journal.past)));
+            readGroups(bytes);
         } catch (RefusedException e) {
             header = null;
             byte[] later = JournalFileReader.read(file);
             if (!Arrays.equals(bytes, 0, Disk.SECTOR, later, 0, Disk.SECTOR)) {
                 throw new IOException("its member has rewritten old results meanwhile; try again, or stop it first", e);
             }
-            verdict = Verdict.DAMAGED;
+            verdict = verdictOn(e);
             problem = "cannot be used, since " + e.getMessage();
+        } finally {
+            for (ResultArchive archive : archives) {
+                archive.close();
+            }
         }
     }
 
-    /** Reads all, so that each checksum is checked. */
+    private void readGroups(byte[] file) {
+        try {
+            read(file);
+            state.groups().forEach((group, journal) -> results.put(group, highestResults(journal.past)));
+        } catch (UnreadableException e) {
+            refuse(e);
+        }
+        state.groups().forEach((group, journal) -> groups.put(group, journal.recovered()));
+    }
+
+    private static Verdict verdictOn(RefusedException e) {
+        if (e.getCause() instanceof IOException cause) {
+            return ReadFailure.of(cause) == ReadFailure.DAMAGE ? Verdict.DAMAGED : Verdict.UNREADABLE;
+        }
+        return Verdict.MISFIT;
+    }
+
+    /** Reads all, so that each is seen to fit the classes. */
     private Results highestResults(ResultStore store) {
         NavigableMap<Long, Object> highest = new TreeMap<>();
         long count = 0;
@@ -222,24 +249,22 @@ public final class JournalReport {
 
     /** Empty if not even the checkpoint can be read. */
     public Optional<Contents> contents() {
-        return Optional.ofNullable(header).map(stored -> {
-            SortedMap<Integer, Recovered> groups = new TreeMap<>();
-            state.groups().forEach((group, journal) -> groups.put(group, journal.recovered()));
-            return new Contents(
-                    stored.format(),
-                    stored.release(),
-                    stored.process(),
-                    stored.identity(),
-                    state.position,
-                    decoder(stored.format()).map(it -> groups),
-                    codecs.isPresent());
-        });
+        return Optional.ofNullable(header)
+                .map(stored -> new Contents(
+                        stored.format(),
+                        stored.release(),
+                        stored.process(),
+                        stored.identity(),
+                        state.position,
+                        decoder(stored.format()).map(it -> new TreeMap<>(groups)),
+                        codecs.isPresent()));
     }
 
     /** The results of the group's ended instances, with the archived ones. In a damaged journal, only the others. */
     public Results results(int group) {
         return results.computeIfAbsent(group, any -> {
-            Map<Long, Object> recent = state.group(group).recovered().results();
+            Map<Long, Object> recent =
+                    groups.containsKey(group) ? groups.get(group).results() : Map.of();
             return new Results(recent.size(), new TreeMap<>(recent));
         });
     }

@@ -5,7 +5,6 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.member.ResultStore;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -67,7 +66,7 @@ final class JournalState {
                 bar = in.readBytes();
             }
             if (offset == 0) {
-                openArchive(stored.hasArchive() ? in.readBytes() : new byte[0]);
+                openArchive(stored.hasArchive() ? in.readBytes() : new byte[0], stored.hasFormat5Archive());
             }
             while (decoder != null && in.remaining() > 0) {
                 group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, offset == 0, stored, decoder);
@@ -81,8 +80,10 @@ final class JournalState {
     }
 
     /** Reading a checkpoint does this. Without one, call it before any group is used. */
-    void openArchive(byte[] logged) {
-        if (archive != null) {
+    void openArchive(byte[] logged, boolean hasFormat5) {
+        if (archive != null && hasFormat5 && logged.length > 0) {
+            archive.openFormat5(logged);
+        } else if (archive != null) {
             archive.open(logged);
         } else if (logged.length > 0) {
             throw UnreadableException.withoutArchive();
@@ -108,8 +109,6 @@ final class JournalState {
 
     private void archiveOlderHalves() {
         if (archive != null) {
-            // the note has the random number of the incarnation
-            archive.saltIfUnused(Arrays.hashCode(note));
             groups.values().forEach(it -> it.past.archiveOlderHalf());
         }
     }

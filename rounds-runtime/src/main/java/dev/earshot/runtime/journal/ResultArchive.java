@@ -2,87 +2,64 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.ResultTree.Key;
 import dev.earshot.runtime.member.ArchivedResults;
+import dev.earshot.runtime.storage.DamagedFileException;
+import dev.earshot.runtime.storage.ReadFailure;
 import dev.earshot.runtime.storage.StorageVolume;
-import dev.earshot.shaded.h2.mvstore.DataUtils;
 import dev.earshot.shaded.h2.mvstore.MVMap;
-import dev.earshot.shaded.h2.mvstore.MVStore;
-import dev.earshot.shaded.h2.mvstore.WriteBuffer;
-import dev.earshot.shaded.h2.mvstore.type.BasicDataType;
-import dev.earshot.shaded.h2.mvstore.type.ByteArrayDataType;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The old results of all groups of a member, in a B-tree of H2's MVStore. Its changes become durable with the next
  * checkpoint of the journal. The file appears with the first results. See docs/formats/journal.md.
+ *
+ * <p>If the file is at fault, the cause of a {@link RefusedException} is an {@link IOException} for {@link ReadFailure}.
  */
 @NullMarked
-final class ResultArchive {
+final class ResultArchive implements Closeable {
     static final String FILE = "results";
 
-    /** A checkpoint also rewrites some pages of chunks that are emptier than this percentage, so that those are freed. */
-    private static final int LEAST_FILL = 50;
+    /** An archive of format 5 is rewritten under this name, and renamed when a checkpoint relies on the new file. */
+    static final String NEXT = "results.next";
 
-    private static final int MOST_REWRITTEN_BYTES = 2 << 20;
+    /** A rewriting goes to the disk after so many results, or so many of their bytes. */
+    private static final int RESULTS_PER_BATCH = 1 << 15;
 
-    private record Key(int group, long instance) {}
-
-    private static final class KeyType extends BasicDataType<Key> {
-        private static final int HEAP_BYTES = 24;
-
-        @Override
-        public int getMemory(Key key) {
-            return HEAP_BYTES;
-        }
-
-        @Override
-        public void write(WriteBuffer out, Key key) {
-            out.putVarInt(key.group()).putVarLong(key.instance());
-        }
-
-        @Override
-        public Key read(ByteBuffer in) {
-            return new Key(DataUtils.readVarInt(in), DataUtils.readVarLong(in));
-        }
-
-        @Override
-        public int compare(Key one, Key other) {
-            return one.group() == other.group()
-                    ? Long.compare(one.instance(), other.instance())
-                    : Integer.compare(one.group(), other.group());
-        }
-
-        @Override
-        public Key[] createStorage(int size) {
-            return new Key[size];
-        }
-    }
+    private static final int BYTES_PER_BATCH = 4 << 20;
 
     private final StorageVolume folder;
-    private final StagedFile file;
-    private final Function<Object, byte[]> encoder;
+
+    /** Null if the archive is only read. */
+    private final @Nullable Function<Object, byte[]> encoder;
+
     private final Function<byte[], Object> decoder;
 
+    /** The tree lies on {@link #checksummed}, and that on this file. */
+    private StagedFile staged;
+
+    /** Null while an archive of format 5 is read. */
+    private @Nullable ChecksummedFile checksummed;
+
     /** Null until there is a result. */
-    private @Nullable MVMap<Key, byte[]> tree;
+    private @Nullable ResultTree tree;
 
-    /** Enters each checksum, so that the file of another journal gives no result. */
-    private int salt;
+    /** Whether the file may still have the name {@link #NEXT}. */
+    private boolean awaitsRename;
 
-    private int commits;
-
-    ResultArchive(StorageVolume folder, Function<Object, byte[]> encoder, Function<byte[], Object> decoder) {
+    /** @param encoder null to write nothing, and to check the whole file when it is opened */
+    ResultArchive(StorageVolume folder, @Nullable Function<Object, byte[]> encoder, Function<byte[], Object> decoder) {
         this.folder = folder;
-        this.file = new StagedFile(folder, FILE);
+        this.staged = new StagedFile(folder, FILE);
+        this.checksummed = new ChecksummedFile(staged);
         this.encoder = encoder;
         this.decoder = decoder;
     }
@@ -95,121 +72,193 @@ final class ResultArchive {
      * Opens it as of a checkpoint, and writes nothing.
      *
      * @param logged what {@link #commit} gave for that checkpoint; empty for a journal that has no archive yet
-     * @throws RefusedException if the file is damaged, or is not that of this journal
+     * @throws RefusedException if the file is damaged or unreadable, or is not that of this journal
      */
     void open(byte[] logged) {
-        if (logged.length > 0) {
+        try {
+            if (logged.length == 0) {
+                openStaged();
+                return;
+            }
             ByteReader in = ByteReader.ofOwn(logged);
-            salt = (int) in.readNumber();
-            commits = (int) in.readNumber();
+            awaitsRename = in.readChoice(1) == 1;
+            int commits = (int) in.readNumber();
+            ChecksummedFile file = begin(awaitsRename && folder.list().contains(NEXT) ? NEXT : FILE);
+            staged.resume(in);
             file.resume(in);
-        }
-        if (isAheadOfJournal()) {
-            throw new RefusedException("the file " + FILE + " in " + folder + " has results that the journal beside it"
-                    + " does not know of; put the latest journal back, or move the whole folder away, and the process"
-                    + " joins as a new one");
-        }
-        if (commits > 0 && access(it -> it.getStore().getStoreVersion()) != commits) {
-            throw damaged("it lacks results that the journal relies on");
-        }
-    }
-
-    private boolean isAheadOfJournal() {
-        try {
-            return file.isAheadOfLog();
+            openStaged();
+            if (encoder == null) {
+                file.checkAll();
+            }
+            if (tree().commits() != commits) {
+                throw new DamagedFileException("it lacks results that the journal relies on");
+            }
         } catch (IOException e) {
-            throw damaged(FileDisk.reason(e));
+            throw unreadable(e);
         }
     }
 
-    /** Call this before results are added. The salt of the first call stays. */
-    void saltIfUnused(int first) {
-        salt = isUnused() ? first : salt;
-    }
-
-    private boolean isUnused() {
-        return tree == null;
-    }
-
-    private <T> T access(Function<MVMap<Key, byte[]>, T> action) {
+    /** The same for a checkpoint of format 5. It reads all results, and copies them to a file of the current format. */
+    void openFormat5(byte[] logged) {
+        ByteReader in = ByteReader.ofOwn(logged);
+        int salt = (int) in.readNumber();
+        int commits = (int) in.readNumber();
+        staged.resume(in);
+        checksummed = null;
         try {
-            if (tree == null) {
-                var types = new MVMap.Builder<Key, byte[]>().keyType(new KeyType());
-                tree = ChannelStore.openStore(file).openMap(FILE, types.valueType(ByteArrayDataType.INSTANCE));
+            openStaged();
+            Format5Archive results = new Format5Archive(tree(), salt, commits);
+            if (encoder != null) {
+                rewrite(results);
             }
-            return action.apply(tree);
-        } catch (RuntimeException | AssertionError e) {
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                if (cause instanceof OutOfMemoryError lack) {
-                    throw lack;
-                }
+            while (encoder == null && results.next() != null) {
+                // to read a result is to check it
             }
-            // the store has no checksums of its own, so damage can show as any exception
-            throw damaged(e.getCause() instanceof IOException cause ? FileDisk.reason(cause) : e.getMessage());
+        } catch (IOException e) {
+            throw unreadable(e);
         }
     }
 
-    private RefusedException damaged(@Nullable String how) {
-        return new RefusedException(
-                "the file " + FILE + " in " + folder + " is damaged or unreadable: " + how
-                        + "; move the whole folder away, and the process joins as a new one and learns the results of its peers");
+    private void rewrite(Format5Archive results) throws IOException {
+        StagedFile former = staged;
+        try (former) {
+            folder.delete(NEXT);
+            var unused = begin(NEXT);
+            awaitsRename = true;
+            for (boolean hasMore = true; hasMore; ) {
+                hasMore = copyBatch(results);
+                tree().commit();
+                writeThrough();
+            }
+        } catch (IOException | RuntimeException e) {
+            staged.close();
+            folder.delete(NEXT);
+            throw e;
+        }
     }
 
-    /** Returns what the next checkpoint must hold of the archive. {@link #apply} must precede that checkpoint. */
+    /** Returns whether more results may follow. */
+    private boolean copyBatch(Format5Archive results) throws IOException {
+        for (int count = 0, bytes = 0; count < RESULTS_PER_BATCH && bytes < BYTES_PER_BATCH; count++) {
+            Map.Entry<Key, byte[]> result = results.next();
+            if (result == null) {
+                return false;
+            }
+            tree().access(it -> it.put(result.getKey(), result.getValue()));
+            bytes += result.getValue().length;
+        }
+        return true;
+    }
+
+    private void writeThrough() {
+        try {
+            staged.writeThrough();
+        } catch (IOException e) {
+            throw new RefusedException("the file " + FILE + " in " + folder + " cannot be rewritten in format "
+                    + SectorLayout.FORMAT + ": " + FileDisk.reason(e)
+                    + "; it is unchanged; restart when the disk works and has room for a copy of that file");
+        }
+    }
+
+    /** Turns to the file of this name. */
+    private ChecksummedFile begin(String name) {
+        staged = new StagedFile(folder, name);
+        checksummed = new ChecksummedFile(staged);
+        tree = null;
+        return checksummed;
+    }
+
+    private void openStaged() throws IOException {
+        if (staged.opensAheadOfLog()) {
+            String why = "the file " + FILE + " in " + folder + " has results that the journal beside it"
+                    + " does not know of; put the latest journal back, or move the whole folder away, and the process"
+                    + " joins as a new one";
+            throw refusal(why, new DamagedFileException(why));
+        }
+    }
+
+    private ResultTree tree() {
+        if (tree == null) {
+            tree = new ResultTree(checksummed == null ? staged : checksummed);
+        }
+        return tree;
+    }
+
+    private <T extends @Nullable Object> T access(Function<MVMap<Key, byte[]>, T> action) {
+        try {
+            return tree().access(action);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private RefusedException unreadable(IOException e) {
+        String problem = ReadFailure.of(e) == ReadFailure.DAMAGE
+                ? " is damaged: %s; move the whole folder away, and the process joins as a new one and learns the results of its peers"
+                : " cannot be read: %s; keep the folder, and start again when that has passed";
+        return refusal("the file " + FILE + " in " + folder + problem.formatted(FileDisk.reason(e)), e);
+    }
+
+    private static RefusedException refusal(String message, Exception cause) {
+        RefusedException refusal = new RefusedException(message);
+        refusal.initCause(cause);
+        return refusal;
+    }
+
+    private Object decoded(long instance, byte[] stored) {
+        try {
+            return decoder.apply(checksummed == null ? Format5Archive.withoutChecksum(stored) : stored);
+        } catch (RuntimeException e) {
+            // beside malformed bytes, those of another type can break a constructor
+            throw refusal(
+                    "the file " + FILE + " in " + folder + " has the right checksums, but the result of instance "
+                            + instance + " does not fit these classes (" + e.getMessage()
+                            + "); keep the folder, and use the classes that wrote it",
+                    e);
+        }
+    }
+
+    /** Returns what the next checkpoint must hold of the archive. {@link #applying} must precede that checkpoint. */
     byte[] commit() {
-        if (isUnused()) {
+        if (tree == null) {
             return new byte[0];
         }
-        MVStore store = access(MVMap::getStore);
-        if (store.hasUnsavedChanges()) {
-            var unused = access(any -> {
-                store.compact(LEAST_FILL, MOST_REWRITTEN_BYTES);
-                store.setStoreVersion(++commits);
-                ChannelStore.commit(store);
-                return true;
-            });
-        }
         ByteWriter out = new ByteWriter();
-        out.writeNumber(salt);
-        out.writeNumber(commits);
-        file.log(out);
+        out.writeByte(awaitsRename ? 1 : 0);
+        try {
+            out.writeNumber(tree.commit());
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        staged.log(out);
+        Objects.requireNonNull(checksummed).log(out);
         return out.take();
     }
 
-    /** Writes to the disk what the checkpoint before the next one holds. */
-    void apply() throws IOException {
-        file.apply();
+    /** What writes to the disk the changes of all commits before the latest. */
+    StorageVolume.Access applying() {
+        return staged.applying();
+    }
+
+    /** Whether a checkpoint must be followed by {@link #rename}. */
+    boolean awaitsRename() {
+        return awaitsRename;
+    }
+
+    /** Puts the rewritten file in place of that of format 5. */
+    void rename() throws IOException {
+        staged.rename(FILE);
+        awaitsRename = false;
+    }
+
+    @Override
+    public void close() throws IOException {
+        staged.close();
     }
 
     /** The results of a group. Ask once for each group, and only when the archive is open. */
     ArchivedResults of(int group) {
         return new OfGroup(group);
-    }
-
-    private int checksum(Key key, byte[] value, int length) {
-        CRC32C sum = new CRC32C();
-        sum.update(ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
-                .putInt(salt)
-                .putInt(key.group())
-                .putLong(key.instance())
-                .array());
-        sum.update(value, 0, length);
-        return (int) sum.getValue();
-    }
-
-    private byte[] sealed(Key key, byte[] value) {
-        return ByteBuffer.allocate(value.length + Integer.BYTES)
-                .put(value)
-                .putInt(checksum(key, value, value.length))
-                .array();
-    }
-
-    private byte[] unsealed(Key key, byte[] stored) {
-        int length = stored.length - Integer.BYTES;
-        if (length < 0 || ByteBuffer.wrap(stored).getInt(length) != checksum(key, stored, length)) {
-            throw new MalformedException("the result of instance " + key.instance() + " has a wrong checksum");
-        }
-        return Arrays.copyOf(stored, length);
     }
 
     private final class OfGroup implements ArchivedResults {
@@ -221,7 +270,7 @@ final class ResultArchive {
 
         OfGroup(int group) {
             this.group = group;
-            if (!isUnused()) {
+            if (tree != null) {
                 long end = rank(Long.MAX_VALUE);
                 size = end - rank(0);
                 bound = size == 0 ? 0 : instanceAt(end - 1);
@@ -250,11 +299,8 @@ final class ResultArchive {
             if (size == 0 || number > bound) {
                 return null;
             }
-            Key key = new Key(group, number);
-            return access(it -> {
-                byte[] stored = it.get(key);
-                return stored == null ? null : decoder.apply(unsealed(key, stored));
-            });
+            byte[] stored = access(it -> it.get(new Key(group, number)));
+            return stored == null ? null : decoded(number, stored);
         }
 
         @Override
@@ -281,7 +327,7 @@ final class ResultArchive {
         @Override
         public void add(long number, Object result) {
             Key key = new Key(group, number);
-            byte[] stored = sealed(key, encoder.apply(result));
+            byte[] stored = Objects.requireNonNull(encoder).apply(result);
             size += access(it -> it.put(key, stored) == null) ? 1 : 0;
             bound = Math.max(bound, number);
         }

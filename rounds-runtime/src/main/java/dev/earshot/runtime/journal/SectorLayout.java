@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SectorLayout {
     /** The latest format. A file's format is the first byte of the first record, in every format. */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
 
     /** What a disk or its cache may rewrite as a whole. No two records share a block. */
     static final int BLOCK = 4096;

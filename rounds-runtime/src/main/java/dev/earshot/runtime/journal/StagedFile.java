@@ -2,26 +2,30 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.storage.DamagedFileException;
 import dev.earshot.runtime.storage.StorageVolume;
-import dev.earshot.shaded.h2.store.fs.FileBaseDefault;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileLock;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file whose writes go through the checkpoints of a journal, as a redo log. After any crash it has exactly the content
  * that it had at the journal's checkpoint, so the store in it needs no recovery from torn writes.
  *
- * <p>A write stays in memory, where reads see it. Checkpoint k {@linkplain #log logs} it, and it is {@linkplain #apply
+ * <p>A write stays in memory, where reads see it. Checkpoint k {@linkplain #log logs} it, and it is {@linkplain #applying
  * applied} to the disk before checkpoint k + 1 replaces that one. A start takes up the log again.
+ *
+ * <p>The file on the disk stays open, so a read needs no free descriptor.
  */
 @NullMarked
-final class StagedFile extends FileBaseDefault {
+final class StagedFile implements ByteFile, Closeable {
     private static final class Write {
         final long position;
         final byte[] bytes;
@@ -48,17 +52,24 @@ final class StagedFile extends FileBaseDefault {
     private record Batch(List<Write> writes, long size) {}
 
     private final StorageVolume folder;
-    private final String name;
+    private String name;
 
     /** Those that the disk may lack, the oldest first. */
     private final List<Batch> logged = new ArrayList<>();
 
+    private long appliedBatches;
     private List<Write> unlogged = new ArrayList<>();
     private long size;
     private long loggedSize;
 
     /** The file on the disk cannot be larger, unless it is not that of this journal. */
     private long largestOnDisk;
+
+    /** The file on the disk cannot be smaller, unless it is damaged. */
+    private long smallestOnDisk;
+
+    private boolean isOnDisk;
+    private StorageVolume.@Nullable File opened;
 
     /** An empty file. Nothing is touched yet. */
     StagedFile(StorageVolume folder, String name) {
@@ -72,6 +83,7 @@ final class StagedFile extends FileBaseDefault {
         size = in.readNumber(0, Long.MAX_VALUE);
         loggedSize = size;
         largestOnDisk = Math.max(before, size);
+        smallestOnDisk = Math.min(before, size);
         List<Write> writes = new ArrayList<>();
         for (int left = in.readLength(); left > 0; left--) {
             writes.add(new Write(in.readNumber(0, size), in.readBytes()));
@@ -79,18 +91,28 @@ final class StagedFile extends FileBaseDefault {
         logged.add(new Batch(writes, size));
     }
 
-    /** Whether the disk has more than the log accounts for. */
-    boolean isAheadOfLog() throws IOException {
-        if (!exists()) {
-            return false;
+    /**
+     * Opens the file on the disk, if there is one, and says whether it has more than the log accounts for.
+     *
+     * @throws DamagedFileException if it has less
+     */
+    boolean opensAheadOfLog() throws IOException {
+        isOnDisk = folder.list().contains(name);
+        long onDisk = isOnDisk ? opened().size() : 0;
+        if (onDisk < smallestOnDisk) {
+            throw new DamagedFileException(
+                    isOnDisk
+                            ? "it has " + onDisk + " bytes, and the journal relies on " + smallestOnDisk
+                            : "it is missing");
         }
-        try (StorageVolume.File file = folder.open(name)) {
-            return file.size() > largestOnDisk;
-        }
+        return onDisk > largestOnDisk;
     }
 
-    private boolean exists() throws IOException {
-        return folder.list().contains(name);
+    private StorageVolume.File opened() throws IOException {
+        if (opened == null) {
+            opened = folder.open(name);
+        }
+        return opened;
     }
 
     /** Writes the changes since the last call, for a checkpoint. */
@@ -102,71 +124,98 @@ final class StagedFile extends FileBaseDefault {
             out.writeNumber(write.position);
             out.writeBytes(write.bytes);
         }
+        endBatch();
+    }
+
+    private void endBatch() {
         logged.add(new Batch(unlogged, size));
         unlogged = new ArrayList<>();
         loggedSize = size;
     }
 
-    /** Makes the changes of all checkpoints but the latest durable. Call this before the latest one is stored. */
-    void apply() throws IOException {
-        while (logged.size() > 1) {
-            if (!logged.get(0).writes().isEmpty()) {
-                apply(logged.get(0));
+    /** What makes the changes of all checkpoints but the latest durable. Run it before the latest one is stored. */
+    StorageVolume.Access applying() {
+        long earlier = appliedBatches + logged.size() - 1;
+        return () -> {
+            while (appliedBatches < earlier) {
+                applyOldest();
             }
-            logged.remove(0);
-        }
+        };
     }
 
-    private void apply(Batch batch) throws IOException {
-        // a start may have read a checkpoint whose name was not yet durable
-        folder.sync();
-        try (StorageVolume.File file = exists() ? folder.open(name) : folder.create(name)) {
+    /** Makes all changes durable without a log. That is safe only while no checkpoint names the file. */
+    void writeThrough() throws IOException {
+        endBatch();
+        applyOldest();
+    }
+
+    private void applyOldest() throws IOException {
+        Batch batch = logged.get(0);
+        if (!batch.writes().isEmpty()) {
+            // a start may have read a checkpoint whose name was not yet durable
+            folder.sync();
+            // opening it anew shows whether it has been deleted
+            close();
+            if (!isOnDisk) {
+                opened = folder.create(name);
+                isOnDisk = true;
+            }
+            StorageVolume.File file = opened();
             for (Write write : batch.writes()) {
                 file.write(write.position, ByteBuffer.wrap(write.bytes));
             }
             file.truncate(batch.size());
             file.force();
+            folder.sync();
+        }
+        logged.remove(0);
+        appliedBatches++;
+    }
+
+    /** Gives the file on the disk this name, durably, in place of any other file. */
+    void rename(String to) throws IOException {
+        if (!name.equals(to)) {
+            folder.rename(name, to);
+            name = to;
         }
         folder.sync();
     }
 
     @Override
-    public synchronized int read(ByteBuffer into, long position) throws IOException {
-        if (position >= size) {
-            return -1;
-        }
-        byte[] part = new byte[(int) Math.min(into.remaining(), size - position)];
+    public byte[] read(long position, int length) throws IOException {
+        byte[] part = new byte[length];
         List<Write> staged = Stream.concat(logged.stream().flatMap(it -> it.writes().stream()), unlogged.stream())
                 .toList();
-        if (staged.stream().noneMatch(it -> it.covers(position, part.length))) {
+        if (isOnDisk && staged.stream().noneMatch(it -> it.covers(position, length))) {
             readDisk(part, position);
         }
         staged.forEach(it -> it.copyInto(part, position));
-        into.put(part);
-        return part.length;
+        return part;
     }
 
-    /** Leaves zeros beyond the end. The file is open only meanwhile, so nobody has to close it. */
+    /** Leaves zeros beyond the end. An interrupt closes the file, so the read is then repeated. */
     private void readDisk(byte[] part, long position) throws IOException {
-        try (StorageVolume.File file = folder.open(name)) {
-            long length = Math.min(part.length, file.size() - position);
-            if (length > 0) {
-                file.read(position, ByteBuffer.wrap(part, 0, (int) length));
+        while (true) {
+            try {
+                long length = Math.min(part.length, opened().size() - position);
+                if (length > 0) {
+                    opened().read(position, ByteBuffer.wrap(part, 0, (int) length));
+                }
+                return;
+            } catch (ClosedByInterruptException e) {
+                close();
             }
         }
     }
 
     @Override
-    public synchronized int write(ByteBuffer from, long position) {
-        byte[] bytes = new byte[from.remaining()];
-        from.get(bytes);
+    public void write(long position, byte[] bytes) {
         unlogged.add(new Write(position, bytes));
         size = Math.max(size, position + bytes.length);
-        return bytes.length;
     }
 
     @Override
-    protected void implTruncate(long smaller) {
+    public void truncate(long smaller) {
         size = Math.min(size, smaller);
         unlogged.removeIf(it -> it.position >= size);
         unlogged.replaceAll(it -> it.position + it.bytes.length <= size
@@ -179,17 +228,13 @@ final class StagedFile extends FileBaseDefault {
         return size;
     }
 
-    /** The lock of the journal covers this file. */
+    /** Frees the descriptor. The next access takes another. */
     @Override
-    public FileLock tryLock(long position, long length, boolean shared) {
-        return new FileLock(this, position, length, shared) {
-            @Override
-            public boolean isValid() {
-                return true;
-            }
-
-            @Override
-            public void release() {}
-        };
+    public void close() throws IOException {
+        StorageVolume.File file = opened;
+        opened = null;
+        if (file != null) {
+            file.close();
+        }
     }
 }

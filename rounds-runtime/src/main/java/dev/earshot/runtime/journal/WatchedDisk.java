@@ -2,6 +2,7 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.api.Internal;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -94,6 +95,11 @@ public final class WatchedDisk implements Disk {
         } finally {
             end();
         }
+    }
+
+    @Override
+    public void closeWith(Closeable file) {
+        disk.closeWith(file);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.earshot.runtime.typed;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.storage.StorageVolume;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,11 @@ final class WriteBehindDisk implements Disk {
     @Override
     public void perform(StorageVolume.Access change) {
         writes.add(() -> disk.perform(change));
+    }
+
+    @Override
+    public void closeWith(Closeable file) {
+        disk.closeWith(file);
     }
 
     boolean isDirty() {

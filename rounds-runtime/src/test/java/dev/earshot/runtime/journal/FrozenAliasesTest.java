@@ -56,6 +56,7 @@ class FrozenAliasesTest {
     }
 
     private static final Protocol<Sharing> SHARING = Protocol.of(Sharing::new);
+    private static final Identity OWNER = Identity.of("g", 3, 1, SHARING, Integer.class);
 
     static JournalFile<Sharing> open(Disk disk) {
         return open(disk, 100);
@@ -64,7 +65,7 @@ class FrozenAliasesTest {
     static JournalFile<Sharing> open(Disk disk, int results) {
         return new JournalFile<>(
                 disk,
-                Identity.of("g", 3, 1, SHARING, Integer.class),
+                OWNER,
                 ProcessContext.of(SHARING, 3, Pid.of(1), RoundPolicy.timeout(Duration.ofSeconds(1))),
                 JournalCodecs.of(SHARING, Integer.class),
                 results,

@@ -24,12 +24,12 @@ class FrozenBarTest {
         for (int start = 0; start < 2; start++) {
             JournalFile<?> journal = FrozenAliasesTest.open(disk);
 
-            assertThat(disk.read().orElseThrow()[24]).isEqualTo((byte) (start == 0 ? 4 : 5));
+            assertThat(disk.read().orElseThrow()[24]).isEqualTo((byte) (start == 0 ? 4 : 6));
             assertThat(InstanceBar.read(new ByteReader(journal.bar()), 1).of(0)).hasToString("up to 1, 5, 9");
             assertThat(journal.recovered(0).results()).isEqualTo(Map.of(5L, 50, 9L, 90));
             assertThat(journal.recovered(0).live()).containsOnlyKeys(1L);
             assertThat(journal.remarks())
-                    .isEqualTo(start == 0 ? List.of("has migrated its journal from format 4 to 5") : List.of());
+                    .isEqualTo(start == 0 ? List.of("has migrated its journal from format 4 to 6") : List.of());
             journal.keep();
         }
     }

@@ -120,7 +120,7 @@ class JournalFileTest {
     @Test
     void a_journal_of_a_later_format_is_not_called_damaged() throws IOException {
         ByteWriter later = new ByteWriter();
-        later.writeByte(6);
+        later.writeByte(7);
         Codec.of(String.class).write("99.0.0", later);
         checkpoint(later.take());
         // only the first sector is the same in all formats
@@ -128,8 +128,8 @@ class JournalFileTest {
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("the journal in memory has format 6, written by Earshot 99.0.0, and this Earshot reads"
-                        + " formats 1 to 5; keep the journal, and use that release or a later one");
+                .hasMessage("the journal in memory has format 7, written by Earshot 99.0.0, and this Earshot reads"
+                        + " formats 1 to 6; keep the journal, and use that release or a later one");
     }
 
     @Test
@@ -166,7 +166,7 @@ class JournalFileTest {
         byte[] file = disk.read().orElseThrow();
         ByteBuffer view = ByteBuffer.wrap(file);
 
-        assertThat(file[24]).isEqualTo((byte) 5);
+        assertThat(file[24]).isEqualTo((byte) 6);
         for (int at = 0; at < SectorLayout.room(1, view.getInt(16)); at += 512) {
             assertThat(new int[] {view.getInt(at), view.getInt(at + 4), view.getInt(at + 8), view.getInt(at + 12)})
                     .containsExactly(SectorLayout.checksum(file, at), at, file.length, 0);
