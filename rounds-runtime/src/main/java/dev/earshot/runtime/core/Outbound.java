@@ -143,6 +143,11 @@ final class Outbound {
         return out.isSilent() || only >= 0 && receivers.contains(only);
     }
 
+    /** Whether the current round has a message for another process. */
+    boolean hasMessageForOthers() {
+        return !out.isSilent() && out.onlyDestination() != self;
+    }
+
     /** Whether the process has last sent in this round, and the same to all. */
     boolean wasBroadcast(int last) {
         return round == last && out.isBroadcast();

@@ -57,6 +57,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final HelpNotices help;
     private final RoundOrder order;
     private final CoordinatorLookup coordinators;
+    private final IdlePhases idlePhases = new IdlePhases();
     /** Null unless late members are sidelined. */
     private final SidelinedMembers sidelined;
     /** Made when a message first comes before its round. */
@@ -138,6 +139,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timer.clear();
         announce = false;
         coordinators.clear();
+        idlePhases.clear();
         if (sidelined != null) {
             sidelined.clear();
         }
@@ -719,6 +721,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         int quickLeft = context.quick;
         while (status == Status.RUNNING && !isDormant) {
             Cause cause = reasonToClose();
+            if (cause == Cause.ENOUGH && rests()) {
+                cause = reasonToEndRest();
+            }
             boolean isInVain = cause == null && suspects && waitsInVain();
             if (cause == null && !isInVain && (sidelined == null || !sidelined.holdUp(inbox))) {
                 break;
@@ -793,6 +798,28 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return reasonUnderPace(lags);
         }
         return reasonOfQuickRound(lags);
+    }
+
+    /** Whether the round {@linkplain IdlePhases ends an idle phase}, and so stays open although it has heard enough. */
+    private boolean rests() {
+        return idlePhases.isRestDue() && endsPhase() && context.silence.hastensPhases() && !hasExchangedMessage();
+    }
+
+    private Cause reasonToEndRest() {
+        if (timer.isOverdue()) {
+            return Cause.TIMEOUT;
+        }
+        return others.highest() > current ? Cause.CATCH_UP : null;
+    }
+
+    private boolean endsPhase() {
+        return kind + 1 == order.size();
+    }
+
+    /** Whether the current round has a message for another process, or from one. In a group of one, any message counts. */
+    private boolean hasExchangedMessage() {
+        int own = context.n > 1 && inbox.messages().has(context.self.index()) ? 1 : 0;
+        return inbox.messages().size() > own || outbound.hasMessageForOthers();
     }
 
     private Cause reasonUnderPace(boolean lags) {
@@ -877,7 +904,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (measures && (timer.isSet() || (timer.isOverdue() && others.target() - round > SwiftPacer.LAG))) {
             timer.noteWait(cause);
         }
-        kind = kind + 1 == order.size() ? order.opening() : kind + 1;
+        idlePhases.roundClosed(cause, hasExchangedMessage(), endsPhase());
+        kind = endsPhase() ? order.opening() : kind + 1;
         context.closed[cause.ordinal()]++;
         context.heardOf[inbox.size()]++;
         effects.roundClosed(round, cause);

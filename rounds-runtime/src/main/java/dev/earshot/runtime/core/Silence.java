@@ -6,6 +6,7 @@ import dev.earshot.specs.Awaiting;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,12 +19,14 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>No proof is touched, since in the model a process is heard of whether it has something to say or not. Silence follows from
  * the state at the start of the round, and leaves only when that state is on disk, like a message. So a process that restarts
- * says the same again. Silence that is lost costs a timeout.
+ * says the same again. Silence that is lost costs a timeout, and so do {@link IdlePhases}.
  */
 @NullMarked
 final class Silence {
     /** By the place of the round. All are unknown where the rule does not apply. */
     private final Awaiting[] awaiting;
+
+    private final boolean hastensPhases;
 
     Silence(ProcessContext<?> context) {
         boolean applies = context.regime.has(RuntimeRule.SILENCE)
@@ -33,6 +36,12 @@ final class Silence {
         this.awaiting = context.protocol.rounds().stream()
                 .map(round -> applies ? Awaiting.of(round) : Awaiting.UNKNOWN)
                 .toArray(Awaiting[]::new);
+        this.hastensPhases = context.script == null && Stream.of(awaiting).anyMatch(it -> it != Awaiting.UNKNOWN);
+    }
+
+    /** Whether silence can close some round, so that {@link IdlePhases} must rest. A replay closes rounds as its script says. */
+    boolean hastensPhases() {
+        return hastensPhases;
     }
 
     /**

@@ -174,7 +174,7 @@ class SaidSilenceTest {
         SingleInstance<?> run =
                 Schedules.run(Schedules.setting(agreeing, 3, "delay: 5ms", "limit: 30s"), List.of(0, 0, 0));
 
-        assertThat(run.episode().record().rounds()).as("of 6,000 delays").isBetween(200, 600);
+        assertThat(run.episode().record().rounds()).as("of 6,000 delays").isBetween(15, 25);
     }
 
     /** That includes the clocks, such as FailureDetector and LeaderLease. */
