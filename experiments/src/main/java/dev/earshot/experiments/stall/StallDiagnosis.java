@@ -104,6 +104,7 @@ public final class StallDiagnosis {
         }
         List<String> causes = Stream.of(
                         leftBehind(setting, record, byRound),
+                        heldBack(setting, record, live),
                         slowLink(setting, live),
                         givenUp(setting),
                         faults(setting))
@@ -137,6 +138,19 @@ public final class StallDiagnosis {
                 : Optional.of("others are " + lag
                         + " rounds ahead; if a longer --limit does not let the rest catch up, they have"
                         + " forgotten messages that it must wait for (docs/reference/progress.md)");
+    }
+
+    /** A crashed process was last heard of in its last round, or in the one before. */
+    private static Optional<String> heldBack(Setting setting, RunRecord record, PidSet live) {
+        int repeat = setting.parameters().policy().repeat();
+        boolean isFarAhead = PidSet.all(record.n()).minus(live).stream()
+                .map(p -> record.processes().get(p.index()))
+                .anyMatch(it -> lacksResult(it) && record.rounds() - it.rounds().size() >= repeat - 2);
+        return setting.protocol().spec().enforced().isPresent() && 2 * live.size() <= record.n() && isFarAhead
+                ? Optional.of("the live processes are no majority, so they wait " + repeat
+                        + " rounds ahead of a crashed one, which might need their messages; going on takes a live"
+                        + " majority (docs/reference/progress.md)")
+                : Optional.empty();
     }
 
     private static boolean hasRestartedWithoutJournal(Setting setting, PidSet down) {

@@ -2,6 +2,9 @@ package dev.earshot.protocols.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.stall.StallDiagnosis;
+import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -11,6 +14,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +75,19 @@ class WaitingMinorityTest {
     @ValueSource(strings = {"crash: p4@0ms + p1@1s + p2@1s + p3@1s", "crash: p4@0ms + p1@0ms + p2@0ms + p3@0ms"})
     void it_waits_if_a_majority_has_crashed_with_or_without_a_result(String faults) {
         assertThat(decides(faults)).isFalse();
+    }
+
+    @Test
+    void the_diagnosis_names_the_missing_majority() {
+        Setting setting = Schedules.setting(STRAGGLER, 5, "crash: p2@0ms + p3@0ms + p4@0ms", "limit: 1h");
+        RunRecord record = Schedules.run(setting).episode().record();
+
+        assertThat(StallDiagnosis.of(STRAGGLER, setting, record, StallDiagnosis.live(record)))
+                .containsExactly(
+                        "it ended with p0 in round 64 (CountDown); a round stays open until \"somebody is heard\" holds",
+                        "p2 p3 p4 had crashed",
+                        "the live processes are no majority, so they wait 64 rounds ahead of a crashed one, which might"
+                                + " need their messages; going on takes a live majority (docs/reference/progress.md)");
     }
 
     private static boolean decides(String faults) {
