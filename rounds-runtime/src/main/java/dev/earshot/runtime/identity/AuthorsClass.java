@@ -39,18 +39,33 @@ record AuthorsClass(Class<?> type, ClassBody body, Optional<StaticInitialiser> i
         }
     };
 
+    private static final ClassValue<Optional<AuthorsClass>> NORMALISED = new ClassValue<>() {
+        @Override
+        protected Optional<AuthorsClass> computeValue(Class<?> type) {
+            return of(type).map(it -> it.trouble.isPresent() ? it : withBody(type, ObjectMethodCalls.normalised(it)));
+        }
+    };
+
     /** Empty if the instructions of the class do not count. */
     static Optional<AuthorsClass> of(Class<?> type) {
         return type.isArray() ? Optional.empty() : KNOWN.get(type);
     }
 
+    /** The same with the {@link ObjectMethodCalls} of all compilers in one form. */
+    static Optional<AuthorsClass> normalised(Class<?> type) {
+        return NORMALISED.get(type);
+    }
+
+    private static AuthorsClass withBody(Class<?> type, ClassBody body) {
+        Optional<StaticInitialiser> initialiser = Optional.ofNullable(
+                        body.methods().get(INITIALISER))
+                .map(whole -> StaticInitialiser.of(type.getName().replace('.', '/'), whole));
+        return new AuthorsClass(type, body, initialiser, Optional.empty());
+    }
+
     private static AuthorsClass read(Class<?> type) {
         try {
-            ClassBody body = ClassBody.of(type);
-            Optional<StaticInitialiser> initialiser = Optional.ofNullable(
-                            body.methods().get(INITIALISER))
-                    .map(whole -> StaticInitialiser.of(type.getName().replace('.', '/'), whole));
-            return new AuthorsClass(type, body, initialiser, Optional.empty());
+            return withBody(type, ClassBody.of(type));
         } catch (IOException e) {
             ClassBody none = new ClassBody(List.of(), Map.of(), Collections.emptySortedMap());
             return new AuthorsClass(type, none, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));

@@ -128,7 +128,9 @@ final class IdentityDiff {
     }
 
     private Optional<String> instructions() {
-        if (isRevised() || !differs(IdentityKeys.INSTRUCTIONS)) {
+        if (isRevised()
+                || !differs(IdentityKeys.INSTRUCTIONS)
+                || normalised(here).equals(normalised(there))) {
             return Optional.empty();
         }
         String where = InstructionHash.firstDifference(here.get(IdentityKeys.METHODS), there.get(IdentityKeys.METHODS))
@@ -137,6 +139,13 @@ final class IdentityDiff {
         return Optional.of("the algorithm has other instructions here and there" + where + "; use the same build. If"
                 + " the two are safe in one group, as after a refactoring or with another compiler, declare "
                 + compatibleRevision() + ". " + newGroup());
+    }
+
+    private static String normalised(Identity side) {
+        return side.get(
+                side.has(IdentityKeys.NORMALISED_INSTRUCTIONS)
+                        ? IdentityKeys.NORMALISED_INSTRUCTIONS
+                        : IdentityKeys.INSTRUCTIONS);
     }
 
     private Optional<String> fields() {

@@ -20,6 +20,8 @@ final class IdentityKeys {
     static final String RESULT = "result";
     /** The hash of the instructions that can run. Another recipe gets another key, and is stored beside this one. */
     static final String INSTRUCTIONS = "instructions-1";
+    /** The same with the {@link ObjectMethodCalls} of all compilers in one form; absent if that changes nothing. */
+    static final String NORMALISED_INSTRUCTIONS = "instructions-2";
     /** The names of the parts of those instructions, with short hashes, for messages only. */
     static final String METHODS = "methods-1";
     /** The values of all fields of a new process, other than parameters. */

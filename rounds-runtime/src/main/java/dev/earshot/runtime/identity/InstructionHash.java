@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +26,15 @@ final class InstructionHash {
     private static final String LAMBDA = "$$Lambda";
     private static final int DIGITS = 4;
 
-    private final ReachableInstructions code = new ReachableInstructions();
+    private final Function<Class<?>, Optional<AuthorsClass>> classes;
+    private final ReachableInstructions code;
     private final Set<Class<?>> decoded = new HashSet<>();
     private final Set<Class<?>> held = new HashSet<>();
 
-    private InstructionHash() {}
+    private InstructionHash(Function<Class<?>, Optional<AuthorsClass>> classes) {
+        this.classes = classes;
+        this.code = new ReachableInstructions(classes);
+    }
 
     /**
      * Puts the entries.
@@ -41,7 +46,7 @@ final class InstructionHash {
             BehaviourRun.Types types,
             List<ProcessConstants.Constant> constants,
             Map<String, String> entries) {
-        InstructionHash hash = new InstructionHash();
+        InstructionHash hash = new InstructionHash(AuthorsClass::of);
         List<ReachableInstructions.Part> parts = hash.parts(protocol, types);
         if (!protocol.type().isAnnotationPresent(RoundProcess.Revision.class)) {
             hash.code.unreadable().forEach((type, cause) -> {
@@ -51,18 +56,26 @@ final class InstructionHash {
                         + " and raise it with each edit");
             });
         }
-        List<String> hashes = parts.stream().map(it -> TextDigest.of(it.text())).toList();
-        entries.put(IdentityKeys.INSTRUCTIONS, TextDigest.of(String.join(" ", hashes)));
+        String asCompiled = digest(parts);
+        String normalised = digest(new InstructionHash(AuthorsClass::normalised).parts(protocol, types));
+        entries.put(IdentityKeys.INSTRUCTIONS, asCompiled);
+        if (!normalised.equals(asCompiled)) {
+            entries.put(IdentityKeys.NORMALISED_INSTRUCTIONS, normalised);
+        }
         entries.put(
                 IdentityKeys.METHODS,
-                TypeLayouts.joined(IntStream.range(0, parts.size())
-                        .mapToObj(i -> parts.get(i).name() + " " + hashes.get(i).substring(0, DIGITS))));
+                TypeLayouts.joined(parts.stream()
+                        .map(it -> it.name() + " " + TextDigest.of(it.text()).substring(0, DIGITS))));
         String fields = hash.counted(constants);
         String withAtoms = hash.counted(ProcessConstants.madeBy(protocol::make));
         entries.put(IdentityKeys.FIELDS, fields);
         if (!withAtoms.equals(fields)) {
             entries.put(IdentityKeys.FIELDS_WITH_ATOMS, withAtoms);
         }
+    }
+
+    private static String digest(List<ReachableInstructions.Part> parts) {
+        return TextDigest.of(parts.stream().map(it -> TextDigest.of(it.text())).collect(Collectors.joining(" ")));
     }
 
     private String counted(List<ProcessConstants.Constant> constants) {
@@ -133,7 +146,7 @@ final class InstructionHash {
     private void addHeld(Class<?> type) {
         if (isLambda(type)) {
             AuthorsClass.load(makerOf(type), type.getClassLoader())
-                    .flatMap(AuthorsClass::of)
+                    .flatMap(classes)
                     .ifPresent(maker -> code.addLambdas(maker, type.getInterfaces()[0]));
         } else {
             code.addObjects(type);

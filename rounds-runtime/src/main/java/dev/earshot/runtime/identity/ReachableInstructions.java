@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,7 @@ final class ReachableInstructions {
 
     private static final Pattern CLASS_NAME = Pattern.compile("L([^;]+);");
 
+    private final Function<Class<?>, Optional<AuthorsClass>> classes;
     private final List<Part> parts = new ArrayList<>();
     private final Deque<Supplier<Part>> unwritten = new ArrayDeque<>();
     private final Set<List<Object>> found = new HashSet<>();
@@ -59,6 +61,11 @@ final class ReachableInstructions {
     private final Set<Call> dispatched = new LinkedHashSet<>();
     private final Set<Field> read = new HashSet<>();
     private final Map<Class<?>, String> unreadable = new LinkedHashMap<>();
+
+    /** Takes the code of each class from this function, which is empty where {@link AuthorsClass#of} is. */
+    ReachableInstructions(Function<Class<?>, Optional<AuthorsClass>> classes) {
+        this.classes = classes;
+    }
 
     /** Writes what has been added, and all that it leads to. Returns all parts so far. */
     List<Part> close() {
@@ -141,8 +148,8 @@ final class ReachableInstructions {
                 : Optional.empty();
     }
 
-    private static List<AuthorsClass> authors(List<Class<?>> types) {
-        return types.stream().flatMap(it -> AuthorsClass.of(it).stream()).toList();
+    private List<AuthorsClass> authors(List<Class<?>> types) {
+        return types.stream().flatMap(it -> classes.apply(it).stream()).toList();
     }
 
     private void once(List<Object> key, Supplier<Part> part) {
@@ -245,7 +252,7 @@ final class ReachableInstructions {
         }
         Access access = (Access) operand;
         return classOf(user, "L" + access.owner() + ";")
-                .flatMap(AuthorsClass::of)
+                .flatMap(classes)
                 .flatMap(owner -> numbered(owner, access).map(method -> "{" + body(owner, method) + "}"))
                 .orElseGet(() -> access(user, access));
     }
