@@ -1,6 +1,5 @@
 package dev.earshot.runtime.instances;
 
-import dev.earshot.runtime.sideline.ConsensusOnInputs;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +9,15 @@ import java.util.stream.Collectors;
 public final class InputWarnings {
     private InputWarnings() {}
 
-    /** Sentences whose subject is the process. */
+    /**
+     * Sentences whose subject is the process.
+     *
+     * @throws dev.earshot.specs.ProtocolException if it shares inputs and {@linkplain SharingCheck must not}
+     */
     public static List<String> of(Protocol<?> protocol, boolean sharesInputs) {
+        if (sharesInputs) {
+            SharingCheck.requireConsensus(protocol);
+        }
         List<String> warnings = new ArrayList<>();
         if (!protocol.spec().given().isEmpty()) {
             String conditions = protocol.spec().given().stream()
@@ -22,11 +28,6 @@ public final class InputWarnings {
                     + (sharesInputs
                             ? "make sure that it also holds when several processes take the same proposal"
                             : "check them before you propose"));
-        }
-        if (sharesInputs && !ConsensusOnInputs.claimsSafety(protocol.spec())) {
-            warnings.add("shares proposals, so it may run with the input of another process and ignore its own; the"
-                    + " claims of " + protocol.name() + " then say nothing of what was proposed here, so use"
-                    + " joining(…) if each process needs its own input");
         }
         return warnings;
     }

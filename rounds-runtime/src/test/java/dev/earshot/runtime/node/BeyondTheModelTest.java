@@ -1,12 +1,14 @@
 package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -127,7 +129,7 @@ class BeyondTheModelTest {
 
     private List<String> warningsOfP0() {
         return group.notices.stream()
-                .filter(it -> it.startsWith("p0 cannot check") || it.startsWith("p0 shares"))
+                .filter(it -> it.startsWith("p0 cannot check"))
                 .toList();
     }
 
@@ -161,6 +163,7 @@ class BeyondTheModelTest {
         group.sharesInputs = true;
         start(Protocol.of(Listing::new, spec -> {
             new Listing.Claims().specify(spec);
+            spec.property("validity", Consensus.validity(p -> List.of(p.x)));
             if (hasLiars) {
                 spec.assume(ValueFaults.onlyFirstLie(p -> 1));
             }
@@ -200,18 +203,14 @@ class BeyondTheModelTest {
     }
 
     @Test
-    void a_shared_proposal_displaces_a_later_one_and_the_member_warns_of_that() {
+    void a_shared_proposal_displaces_a_later_one() {
         group.sharesInputs = true;
-        start(Protocol.of(Listing::new));
+        group.start(0, 1, 2);
 
         group.propose(1, 0, 1, 7);
         group.run(10);
 
-        assertThat(group.decide(1, 8)).containsOnly(List.of(7));
-        assertThat(warningsOfP0())
-                .containsExactly("p0 shares proposals, so it may run with the input of another process and ignore"
-                        + " its own; the claims of Listing then say nothing of what was proposed here, so use"
-                        + " joining(…) if each process needs its own input");
+        assertThat(group.decide(1, 8)).containsOnly(7);
     }
 
     /** Its inputs and results have one type, as those of a commit may. */
@@ -252,12 +251,15 @@ class BeyondTheModelTest {
     }
 
     @Test
-    void agreement_without_validity_gets_that_warning_too() {
+    void agreement_without_validity_does_not_allow_shared_proposals() {
         group.sharesInputs = true;
 
-        start(Protocol.of(Veto::new));
-
-        assertThat(warningsOfP0()).singleElement().asString().startsWith("p0 shares proposals");
+        assertThatThrownBy(() -> start(Protocol.of(Veto::new)))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessage("sharingProposals() lets a process run with the input of another and ignore its own, and"
+                        + " Veto does not claim that any input may be decided; propose at every member or use joining(…)"
+                        + " if each process needs its own input, or else claim Consensus.agreement(),"
+                        + " Consensus.validity(…) and Consensus.irrevocability(), as Consensus.claim does");
     }
 
     @Test

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,14 @@ class LastingMistakesTest {
                 if (in.isMajority()) {
                     decide(word);
                 }
+            }
+        }
+
+        /** They hold as long as there is one proposal. */
+        static final class Claims implements Specification<Verbose> {
+            @Override
+            public void specify(Spec<Verbose> spec) {
+                Consensus.claim(spec, p -> p.word);
             }
         }
     }
