@@ -7,6 +7,7 @@ import dev.earshot.specs.engine.values.CollectionForm;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.engine.values.ReadOnlyView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +22,11 @@ final class ContainerCodec implements ValueCodec {
     private static final int HAS_NULL = 1;
     private static final int READ_ONLY = 2;
     private static final int FLAG_BITS = 2;
+    /** The flags and the form take these bits. Those above count the views that follow {@link ReadOnlyView#WHOLE}. */
+    private static final int FORM_AND_FLAG_BITS = 8;
+
     private static final List<CollectionForm> FORMS = List.of(CollectionForm.values());
+    private static final List<ReadOnlyView> VIEWS = List.of(ReadOnlyView.values());
 
     private final ValueType type;
     private final ValueCodec[] elements;
@@ -48,12 +53,13 @@ final class ContainerCodec implements ValueCodec {
         this.comparators = comparators;
 
         if (type.raw() == Map.class) {
-            implied = new CollectionTraits(CollectionForm.LINKED_HASH_MAP, !impliesMutable, null);
+            implied = new CollectionTraits(
+                    CollectionForm.LINKED_HASH_MAP, impliesMutable ? ReadOnlyView.NONE : ReadOnlyView.WHOLE, null);
         } else if (type.raw() == List.class && !impliesMutable) {
-            implied = new CollectionTraits(CollectionForm.IMMUTABLE_LIST, false, null);
+            implied = new CollectionTraits(CollectionForm.IMMUTABLE_LIST, ReadOnlyView.NONE, null);
         } else {
             implied = type.kind() == ValueKind.ARRAY
-                    ? new CollectionTraits(CollectionForm.ARRAY_LIST, false, null)
+                    ? new CollectionTraits(CollectionForm.ARRAY_LIST, ReadOnlyView.NONE, null)
                     : CollectionTraits.defaultOf(type);
         }
     }
@@ -68,7 +74,7 @@ final class ContainerCodec implements ValueCodec {
                 && ((!nulls && Arrays.asList(parts).contains(null)) || CollectionTraits.isLenient(value));
         if (marked || !container.equals(implied)) {
             out.writeNumber(~(container.form().ordinal() << FLAG_BITS
-                    | (container.readOnly() ? READ_ONLY : 0)
+                    | (container.isReadOnly() ? (container.view().ordinal() - 1) << FORM_AND_FLAG_BITS | READ_ONLY : 0)
                     | (marked ? HAS_NULL : 0)));
             if (container.form().isSorted()) {
                 out.writeNumber(comparators
@@ -94,18 +100,8 @@ final class ContainerCodec implements ValueCodec {
     public Object read(ByteReader in) {
         in.enter();
         long first = in.readNumber();
-        CollectionTraits container = implied;
-        boolean hasForm = first < 0 && ~first >> FLAG_BITS < FORMS.size();
-        if (hasForm) {
-            CollectionForm form = FORMS.get((int) ~first >> FLAG_BITS);
-            container = new CollectionTraits(
-                    form,
-                    (~first & READ_ONLY) != 0,
-                    form.isSorted()
-                            ? comparators.all().get((int)
-                                    in.readNumber(0, comparators.all().size() - 1L))
-                            : null);
-        }
+        boolean hasForm = first < 0 && isTraits(~first);
+        CollectionTraits container = hasForm ? readTraits(~first, in) : implied;
         boolean marked = hasForm && (~first & HAS_NULL) != 0;
         // it grows with what is read, and not with what is announced
         List<@Nullable Object> parts = new ArrayList<>();
@@ -125,5 +121,27 @@ final class ContainerCodec implements ValueCodec {
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new MalformedException("no " + type + " can be made of what was read", e);
         }
+    }
+
+    private static boolean isTraits(long code) {
+        long narrowing = code >> FORM_AND_FLAG_BITS;
+        return formNumber(code) < FORMS.size()
+                && narrowing < ((code & READ_ONLY) == 0 ? 1 : VIEWS.size() - 1)
+                && view(code).fits(FORMS.get(formNumber(code)));
+    }
+
+    private static int formNumber(long code) {
+        return (int) (code % (1 << FORM_AND_FLAG_BITS)) >> FLAG_BITS;
+    }
+
+    private static ReadOnlyView view(long code) {
+        return (code & READ_ONLY) == 0 ? ReadOnlyView.NONE : VIEWS.get(1 + (int) (code >> FORM_AND_FLAG_BITS));
+    }
+
+    private CollectionTraits readTraits(long code, ByteReader in) {
+        CollectionForm form = FORMS.get(formNumber(code));
+        int comparator =
+                form.isSorted() ? (int) in.readNumber(0, comparators.all().size() - 1L) : 0;
+        return new CollectionTraits(form, view(code), comparators.all().get(comparator));
     }
 }

@@ -16,11 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Collections as bytes, for an algorithm whose fields hold none. */
 class CollectionOrderTest {
@@ -63,6 +68,42 @@ class CollectionOrderTest {
         map.put("a", 2);
         assertThat(carried(map).get("A")).isEqualTo(2);
         assertThat(carried(Collections.unmodifiableMap(map)).get("A")).isEqualTo(2);
+    }
+
+    private byte[] bytesWith(long traits) {
+        ByteWriter out = new ByteWriter();
+        // an empty map and an empty set; then the traits, no comparator, and the one element 7
+        LongStream.of(0, 0, -1 - traits, 0, 1, 7).forEach(out::writeNumber);
+        return out.take();
+    }
+
+    @Test
+    void each_wrapper_of_a_tree_has_its_own_frozen_bytes() {
+        NavigableSet<Integer> tree = new TreeSet<>(Set.of(7));
+        Map<Integer, Collection<Integer>> wrappers = Map.of(
+                42,
+                Collections.unmodifiableNavigableSet(tree),
+                256 + 42,
+                Collections.unmodifiableCollection(tree),
+                512 + 42,
+                Collections.unmodifiableSet(tree),
+                768 + 42,
+                Collections.unmodifiableSortedSet(tree));
+
+        wrappers.forEach((traits, wrapper) -> {
+            Parcel parcel = (Parcel) codec.read(new ByteReader(bytesWith(traits)));
+
+            assertThat(parcel.all()).hasSameClassAs(wrapper).containsExactly(7);
+            assertThat(codec.bytes(new Parcel(parcel.map(), parcel.set(), wrapper)))
+                    .isEqualTo(bytesWith(traits));
+        });
+    }
+
+    /** A view without a wrapper, a sorted view of a priority queue, and views that do not exist. */
+    @ParameterizedTest
+    @ValueSource(longs = {256 + 40, 768 + 22, 1024 + 42, (1L << 40) + 42})
+    void a_view_that_does_not_fit_is_malformed(long traits) {
+        assertThatThrownBy(() -> codec.read(new ByteReader(bytesWith(traits)))).isInstanceOf(MalformedException.class);
     }
 
     /** Its order does not tell all apart that {@code equals} does. */

@@ -1,6 +1,7 @@
 package dev.earshot.specs.engine.types;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -27,7 +28,8 @@ import java.util.UUID;
 
 /**
  * The immutable types of libraries that are values without parts. They have no {@link ValueKind} of their own, so a
- * proof knows them only as values of a type variable. A row includes the subtypes of its type.
+ * proof knows them only as values of a type variable. A row includes the subtypes of its type, unless that is
+ * {@linkplain #isExtensibleNumber a number}.
  */
 public enum Atom {
     IDENTIFIER("java.util.UUID"),
@@ -70,7 +72,8 @@ public enum Atom {
                     return get(implemented);
                 }
             }
-            return type.getSuperclass() == null ? Optional.empty() : get(type.getSuperclass());
+            Class<?> parent = type.getSuperclass();
+            return parent == null || isExtensibleNumber(parent) ? Optional.empty() : get(parent);
         }
     };
 
@@ -83,6 +86,14 @@ public enum Atom {
     /** Empty for any other class. */
     public static Optional<Atom> of(Class<?> type) {
         return OF_CLASS.get(type);
+    }
+
+    /**
+     * Whether it is {@code BigDecimal} or {@code BigInteger}. Anybody can extend these, and add what changes. An object of such
+     * a subclass is no value, so each object in a place of that type must be looked at.
+     */
+    public static boolean isExtensibleNumber(Class<?> type) {
+        return type == BigDecimal.class || type == BigInteger.class;
     }
 
     /** Whether Earshot generates such values, and writes them as bytes. */

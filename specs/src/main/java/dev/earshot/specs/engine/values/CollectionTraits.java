@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What code can observe of a collection or a map apart from its elements: its implementation, mutability and order.
  *
- * @param readOnly whether it is behind a wrapper such as {@code Collections.unmodifiableList}
+ * @param view what it shows through a wrapper such as {@code Collections.unmodifiableList}
  * @param comparator null for the natural order, or for none
  */
 public record CollectionTraits(
-        CollectionForm form, boolean readOnly, @Nullable Comparator<?> comparator) {
+        CollectionForm form, ReadOnlyView view, @Nullable Comparator<?> comparator) {
 
     /** An {@code ArrayList} behaves like its sublists, once nothing else can be reached from them. */
     private static final Class<?> SUBLIST = new ArrayList<>().subList(0, 0).getClass();
@@ -114,8 +114,7 @@ public record CollectionTraits(
         if (form == null) {
             throw Uncopyable.foreign(inner);
         }
-        return new CollectionTraits(
-                form, CollectionWrappers.isReadOnly(value.getClass()), form.isSorted() ? comparatorOf(inner) : null);
+        return new CollectionTraits(form, ReadOnlyView.of(value, inner), form.isSorted() ? comparatorOf(inner) : null);
     }
 
     /**
@@ -160,7 +159,7 @@ public record CollectionTraits(
     public static CollectionTraits defaultOf(ValueType type) {
         for (CollectionForm form : CollectionForm.values()) {
             if (type.raw().isAssignableFrom(form.type())) {
-                return new CollectionTraits(form, false, null);
+                return new CollectionTraits(form, ReadOnlyView.NONE, null);
             }
         }
         throw new IllegalArgumentException(type + " is not a collection");
@@ -171,13 +170,18 @@ public record CollectionTraits(
      */
     public static CollectionTraits defaultOf(ValueType type, boolean isSet) {
         return isSet && type.kind() == ValueKind.COLLECTION
-                ? new CollectionTraits(CollectionForm.HASH_SET, false, null)
+                ? new CollectionTraits(CollectionForm.HASH_SET, ReadOnlyView.NONE, null)
                 : defaultOf(type);
+    }
+
+    /** Whether it is behind a wrapper. */
+    public boolean isReadOnly() {
+        return view != ReadOnlyView.NONE;
     }
 
     /** Whether it is the default of {@code List}, {@code Set} or {@code Map}, which needs no name. */
     public boolean isUsual() {
-        return !readOnly
+        return !isReadOnly()
                 && (form == CollectionForm.ARRAY_LIST
                         || form == CollectionForm.HASH_SET
                         || form == CollectionForm.HASH_MAP);
@@ -185,8 +189,7 @@ public record CollectionTraits(
 
     /** As in {@code read-only-tree-set#1}, with the number of a comparator, or {@code ?} if it has none. */
     public String name(ComparatorRegistry known) {
-        String name = (readOnly ? "read-only-" : "")
-                + form.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String name = view.prefix() + form.name().toLowerCase(Locale.ROOT).replace('_', '-');
         return comparator == null
                 ? name
                 : name + "#"
@@ -204,10 +207,12 @@ public record CollectionTraits(
     public static CollectionTraits named(String name, ComparatorRegistry known) {
         for (CollectionForm form : CollectionForm.values()) {
             for (int number = 0; number < (form.isSorted() ? known.all().size() : 1); number++) {
-                CollectionTraits container = new CollectionTraits(
-                        form, name.startsWith("read-only-"), known.all().get(number));
-                if (container.name(known).equals(name)) {
-                    return container;
+                for (ReadOnlyView view : ReadOnlyView.values()) {
+                    CollectionTraits container =
+                            new CollectionTraits(form, view, known.all().get(number));
+                    if (view.fits(form) && container.name(known).equals(name)) {
+                        return container;
+                    }
                 }
             }
         }
@@ -221,9 +226,9 @@ public record CollectionTraits(
     public static Object key(Object value) {
         CollectionTraits traits = of(value);
         boolean isLenient = isLenient(value);
-        return traits.comparator == null && !traits.readOnly && !isLenient
+        return traits.comparator == null && !traits.isReadOnly() && !isLenient
                 ? traits.form
-                : List.of(traits.form, traits.readOnly, isLenient, ComparatorRegistry.key(traits.comparator));
+                : List.of(traits.form, traits.view, isLenient, ComparatorRegistry.key(traits.comparator));
     }
 
     /**
@@ -300,8 +305,8 @@ public record CollectionTraits(
      * @throws IllegalArgumentException if there is none with so many elements
      */
     public Object lenient(@Nullable Object[] parts) {
-        if (readOnly) {
-            return CollectionWrappers.around(new CollectionTraits(form, false, null).lenient(parts));
+        if (isReadOnly()) {
+            return CollectionWrappers.around(new CollectionTraits(form, ReadOnlyView.NONE, null).lenient(parts), view);
         }
         if (form == CollectionForm.IMMUTABLE_LIST) {
             return parts.length > 1
@@ -370,7 +375,7 @@ public record CollectionTraits(
             case IMMUTABLE_MAP -> new UnorderedCollectionStandIns.FixedMap((Map<?, ?>) target);
             default -> target;
         };
-        return readOnly ? CollectionWrappers.around(made) : made;
+        return isReadOnly() ? CollectionWrappers.around(made, view) : made;
     }
 
     /** The number of elements of a collection, or of keys and values of a map. */

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,9 @@ final class CollectionWrappers {
     private static final ClassValue<Boolean> IS_READ_ONLY = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
+            // Java 17 cannot make the sequenced wrappers of Java 21
             return type.getName().startsWith("java.util.Collections$Unmodifiable")
+                    && !type.getName().contains("Sequenced")
                     && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type));
         }
     };
@@ -105,9 +109,9 @@ final class CollectionWrappers {
         return CollectionTraits.acceptsNull(elements) ? elements.stream().toList() : List.copyOf(elements);
     }
 
-    /** A read-only view of a collection or a map, or a list over an array. */
-    static Object around(Object backing) {
-        Object wrapper = wrapper(backing);
+    /** This read-only view of a collection or a map, or a list over an array. */
+    static Object around(Object backing, ReadOnlyView view) {
+        Object wrapper = wrapper(backing, view);
         // only what a visit would find too
         if (backing instanceof HashMap<?, ?> || backing instanceof HashSet<?> || backing instanceof ArrayList<?>) {
             JdkReferenceWalker.remember(wrapper, backing);
@@ -115,22 +119,38 @@ final class CollectionWrappers {
         return wrapper;
     }
 
-    private static Object wrapper(Object backing) {
+    private static Object wrapper(Object backing, ReadOnlyView view) {
         if (backing instanceof Object[] array) {
             return Arrays.asList(array);
         }
         if (backing instanceof Map<?, ?> map) {
-            return map instanceof NavigableMap<?, ?> sorted
-                    ? Collections.unmodifiableNavigableMap(sorted)
-                    : Collections.unmodifiableMap(map);
+            return mapWrapper(map, view);
         }
-        if (backing instanceof Set<?> set) {
-            return set instanceof NavigableSet<?> sorted
-                    ? Collections.unmodifiableNavigableSet(sorted)
-                    : Collections.unmodifiableSet(set instanceof EnumSet<?> hiding ? new EnumSetHolder(hiding) : set);
+        Collection<?> elements =
+                backing instanceof EnumSet<?> hiding ? new EnumSetHolder(hiding) : (Collection<?>) backing;
+        if (view != ReadOnlyView.COLLECTION && elements instanceof Set<?> set) {
+            return setWrapper(set, view);
         }
-        return backing instanceof List<?> list
+        return view != ReadOnlyView.COLLECTION && elements instanceof List<?> list
                 ? Collections.unmodifiableList(list)
-                : Collections.unmodifiableCollection((Collection<?>) backing);
+                : Collections.unmodifiableCollection(elements);
+    }
+
+    private static Map<?, ?> mapWrapper(Map<?, ?> map, ReadOnlyView view) {
+        if (view == ReadOnlyView.SORTED) {
+            return Collections.unmodifiableSortedMap((SortedMap<?, ?>) map);
+        }
+        return view == ReadOnlyView.WHOLE && map instanceof NavigableMap<?, ?> tree
+                ? Collections.unmodifiableNavigableMap(tree)
+                : Collections.unmodifiableMap(map);
+    }
+
+    private static Set<?> setWrapper(Set<?> set, ReadOnlyView view) {
+        if (view == ReadOnlyView.SORTED) {
+            return Collections.unmodifiableSortedSet((SortedSet<?>) set);
+        }
+        return view == ReadOnlyView.WHOLE && set instanceof NavigableSet<?> tree
+                ? Collections.unmodifiableNavigableSet(tree)
+                : Collections.unmodifiableSet(set);
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.specs.engine.values;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.specs.engine.types.TypePath;
 import dev.earshot.specs.engine.types.TypeResolver;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the shape of one type, and of all that it names. The shapes form a graph, with a cycle for each recursive type.
- * A shape is immutable if it reaches nothing that can change, and fixed if it reaches no cycle either.
+ * A shape is immutable if it reaches nothing that can change, and fixed if it reaches no cycle either, nor a number
+ * that may have subclasses.
  */
 final class ShapeDerivation {
     /** A type of the JDK is open if it is a supertype of one of these, as {@code Comparable} and {@code Iterable} are. */
@@ -135,7 +137,7 @@ final class ShapeDerivation {
             made.parts[i] = declared(parts.get(i), false);
         }
         made.isImmutable = staysAsItIs;
-        made.isFixed = staysAsItIs && allParts(made, part -> part.isFixed);
+        made.isFixed = staysAsItIs && !Atom.isExtensibleNumber(made.raw) && allParts(made, part -> part.isFixed);
         return made;
     }
 

@@ -109,7 +109,7 @@ public final class ValueCopier {
         }
         Object value = substitutes.getOrDefault(given, given);
         Shape shape = place.holding(value);
-        if (isShared(shape)) {
+        if (isShared(shape) || shape.kind == Shape.Kind.ATOM) {
             return value;
         }
         Copy copy = copies == null ? null : copies.get(value);
@@ -165,7 +165,7 @@ public final class ValueCopier {
         CollectionTraits traits = CollectionTraits.checked(value, state != null);
         Object backing = copy(shape, CollectionWrappers.backing(value, state), depth);
         if (backing != null) {
-            return CollectionWrappers.around(backing);
+            return CollectionWrappers.around(backing, traits.view());
         }
         @Nullable Object[] parts = CompositeValues.of(value);
         boolean isOwnCopy =

@@ -222,10 +222,12 @@ class StateIsolationTest {
     void a_copy_keeps_all_that_code_can_observe_of_a_container() {
         Set<Object> keys = new HashSet<>();
         for (CollectionForm form : CollectionForm.values()) {
-            for (boolean readOnly :
-                    form.isImmutable() || form == CollectionForm.ENUM_SET ? List.of(false) : List.of(false, true)) {
-                CollectionTraits container = new CollectionTraits(
-                        form, readOnly, form.isSorted() ? Comparator.comparing(Colour::name) : null);
+            for (ReadOnlyView view : ReadOnlyView.values()) {
+                if (!view.fits(form) || (form.isImmutable() && view == ReadOnlyView.WHOLE)) {
+                    continue;
+                }
+                CollectionTraits container =
+                        new CollectionTraits(form, view, form.isSorted() ? Comparator.comparing(Colour::name) : null);
                 Object value = container.make(
                         ValueType.of(Object.class), new Object[] {Colour.GREEN, Colour.BLUE, Colour.RED, Colour.BLUE});
 
