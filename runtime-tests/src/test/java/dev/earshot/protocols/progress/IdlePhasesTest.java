@@ -137,13 +137,27 @@ class IdlePhasesTest {
     /** Timed rounds begin after ten timeouts. Between their blocks, a phase may take longer. */
     @ParameterizedTest
     @CsvSource({
-        "FROM, 1", "FROM, 3", "FROM, 5", "TO, 1", "TO, 5", "ALL, 1", "ALL, 5", "SELF, 3", "TO FROM, 5", "FROM TO, 5",
-        "ALL ALL ALL, 5", "TO SELF TO FROM, 3"
+        "FROM, 1",
+        "FROM, 3",
+        "FROM, 5",
+        "TO, 1",
+        "TO, 5",
+        "ALL, 1",
+        "ALL, 5",
+        "SELF, 3",
+        "TO FROM, 5",
+        "FROM TO, 5",
+        "ALL ALL ALL, 5",
+        "TO SELF TO FROM, 3"
     })
     void each_idle_phase_after_the_first_takes_one_timeout(String phase, int n) {
         for (String delay : List.of("delay: 100us", "delay: uniform(10us, 400us)")) {
-            assertThat(phases(phase, n, delay, "timeout: 100ms", "limit: 990ms")).as(delay).isEqualTo(10);
-            assertThat(phases(phase, n, delay, "timeout: 100ms", "limit: 4090ms")).as(delay).isBetween(30, 41);
+            assertThat(phases(phase, n, delay, "timeout: 100ms", "limit: 990ms"))
+                    .as(delay)
+                    .isEqualTo(10);
+            assertThat(phases(phase, n, delay, "timeout: 100ms", "limit: 4090ms"))
+                    .as(delay)
+                    .isBetween(30, 41);
         }
     }
 
