@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Takes and restores the snapshots of one log. They are synced on another thread, while the log goes on. */
@@ -109,7 +110,7 @@ final class Snapshotter {
         try {
             return host.store.snapshot(replica.log);
         } catch (UncheckedIOException e) {
-            readFailed(e.getCause());
+            readFailed(Objects.requireNonNull(e.getCause()));
             return null;
         }
     }
@@ -187,7 +188,7 @@ final class Snapshotter {
         try (LogStore.Snapshot stored = host.store.snapshot(replica.log)) {
             size = stored == null ? 0 : stored.size();
         } catch (UncheckedIOException e) {
-            readFailed(e.getCause());
+            readFailed(Objects.requireNonNull(e.getCause()));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.journal;
 
-import dev.earshot.runtime.journal.ResultTree.Key;
+import dev.earshot.runtime.journal.ResultTree.ResultKey;
 import dev.earshot.runtime.storage.DamagedFileException;
 import dev.earshot.shaded.h2.mvstore.Cursor;
 import dev.earshot.shaded.h2.mvstore.DataUtils;
@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all results of an archive of format 5, in which only the values have checksums. See docs/formats/journal.md.
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Format5Archive {
     private final ResultTree tree;
     private final int salt;
-    private final Cursor<Key, byte[]> cursor;
+    private final Cursor<ResultKey, byte[]> cursor;
     private long rank;
 
     /** Checks that the tree is the one of the journal's checkpoint, which names the salt and the commits. */
@@ -38,31 +38,31 @@ final class Format5Archive {
         cursor = asDamage(() -> tree.access(it -> it.cursor(null)));
     }
 
-    /** The next result in the order of the keys, or null after the last. */
-    Map.@Nullable Entry<Key, byte[]> next() throws IOException {
+    /** The next result in the order of the keys, or none after the last. */
+    Optional<Map.Entry<ResultKey, byte[]>> next() throws IOException {
         return asDamage(this::step);
     }
 
-    private Map.@Nullable Entry<Key, byte[]> step() throws IOException {
+    private Optional<Map.Entry<ResultKey, byte[]>> step() throws IOException {
         if (!tree.access(any -> cursor.hasNext())) {
             require(tree.access(MVMap::sizeAsLong) == rank, "its tree lacks results that it has counted");
-            return null;
+            return Optional.empty();
         }
-        Key key = cursor.next();
+        ResultKey key = cursor.next();
         byte[] stored = cursor.getValue();
         byte[] value = withoutChecksum(stored);
         if (ByteBuffer.wrap(stored).getInt(value.length) != checksum(key, value)) {
             throw new DamagedFileException("the result of instance " + key.instance() + " fails its checksum");
         }
         require(tree.access(it -> it.getKeyIndex(key)) == rank++, "its tree hides a result");
-        return Map.entry(key, value);
+        return Optional.of(Map.entry(key, value));
     }
 
     static byte[] withoutChecksum(byte[] stored) {
         return Arrays.copyOf(stored, stored.length - Integer.BYTES);
     }
 
-    private int checksum(Key key, byte[] value) {
+    private int checksum(ResultKey key, byte[] value) {
         CRC32C sum = new CRC32C();
         sum.update(ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
                 .putInt(salt)
@@ -77,14 +77,14 @@ final class Format5Archive {
      * MVStore takes a map whose name or root it does not find for an empty one, and any page for a root. So each root
      * in its layout must belong to a map. And the root must be in use, and not below the root that its chunk begins with.
      */
-    private static boolean hasLatestRoot(MVMap<Key, byte[]> map) {
+    private static boolean hasLatestRoot(MVMap<ResultKey, byte[]> map) {
         Map<String, String> layout = map.getStore().getLayoutMap();
         MVMap<String, String> names = map.getStore().getMetaMap();
         String known = "chunk\\.[0-9a-f]+|meta\\.id|root\\.(%x|%x)".formatted(map.getId(), names.getId());
         if (map.getStore().hasUnsavedChanges() || !layout.keySet().stream().allMatch(it -> it.matches(known))) {
             return false;
         }
-        Page<Key, byte[]> root = map.getRootPage();
+        Page<ResultKey, byte[]> root = map.getRootPage();
         if (!layout.containsKey("root.%x".formatted(map.getId()))) {
             return true;
         }
@@ -100,12 +100,12 @@ final class Format5Archive {
         }
     }
 
-    private interface Reading<T extends @Nullable Object> {
+    private interface Reading<T> {
         T get() throws IOException;
     }
 
     /** Without checksums, damage can show as any exception. A failure of the disk is an {@link IOException}, and passes. */
-    private static <T extends @Nullable Object> T asDamage(Reading<T> reading) throws IOException {
+    private static <T> T asDamage(Reading<T> reading) throws IOException {
         try {
             return reading.get();
         } catch (RuntimeException | AssertionError e) {

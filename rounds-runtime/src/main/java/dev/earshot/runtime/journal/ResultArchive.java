@@ -3,7 +3,7 @@ package dev.earshot.runtime.journal;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.journal.ResultTree.Key;
+import dev.earshot.runtime.journal.ResultTree.ResultKey;
 import dev.earshot.runtime.member.ArchivedResults;
 import dev.earshot.runtime.storage.DamagedFileException;
 import dev.earshot.runtime.storage.ReadFailure;
@@ -111,7 +111,7 @@ final class ResultArchive implements Closeable {
             if (encoder != null) {
                 rewrite(results);
             }
-            while (encoder == null && results.next() != null) {
+            while (encoder == null && results.next().isPresent()) {
                 // to read a result is to check it
             }
         } catch (IOException e) {
@@ -140,7 +140,7 @@ final class ResultArchive implements Closeable {
     /** Returns whether more results may follow. */
     private boolean copyBatch(Format5Archive results) throws IOException {
         for (int count = 0, bytes = 0; count < RESULTS_PER_BATCH && bytes < BYTES_PER_BATCH; count++) {
-            Map.Entry<Key, byte[]> result = results.next();
+            Map.Entry<ResultKey, byte[]> result = results.next().orElse(null);
             if (result == null) {
                 return false;
             }
@@ -184,7 +184,7 @@ final class ResultArchive implements Closeable {
         return tree;
     }
 
-    private <T extends @Nullable Object> T access(Function<MVMap<Key, byte[]>, T> action) {
+    private <T extends @Nullable Object> T access(Function<MVMap<ResultKey, byte[]>, T> action) {
         try {
             return tree().access(action);
         } catch (IOException e) {
@@ -279,13 +279,13 @@ final class ResultArchive implements Closeable {
 
         /** The number of lower keys. */
         private long rank(long instance) {
-            long index = access(it -> it.getKeyIndex(new Key(group, instance)));
+            long index = access(it -> it.getKeyIndex(new ResultKey(group, instance)));
             return index < 0 ? -index - 1 : index;
         }
 
         /** Returns 0 if the key of this rank is not in the group. */
         private long instanceAt(long rank) {
-            Key key = access(it -> it.getKey(rank));
+            ResultKey key = access(it -> it.getKey(rank));
             return key == null || key.group() != group ? 0 : key.instance();
         }
 
@@ -299,13 +299,14 @@ final class ResultArchive implements Closeable {
             if (size == 0 || number > bound) {
                 return null;
             }
-            byte[] stored = access(it -> it.get(new Key(group, number)));
+            byte[] stored = access(it -> it.get(new ResultKey(group, number)));
             return stored == null ? null : decoded(number, stored);
         }
 
         @Override
         public OptionalLong ceiling(long number) {
-            Key key = size == 0 || number > bound ? null : access(it -> it.ceilingKey(new Key(group, number)));
+            ResultKey key =
+                    size == 0 || number > bound ? null : access(it -> it.ceilingKey(new ResultKey(group, number)));
             return key == null || key.group() != group ? OptionalLong.empty() : OptionalLong.of(key.instance());
         }
 
@@ -326,7 +327,7 @@ final class ResultArchive implements Closeable {
 
         @Override
         public void add(long number, Object result) {
-            Key key = new Key(group, number);
+            ResultKey key = new ResultKey(group, number);
             byte[] stored = Objects.requireNonNull(encoder).apply(result);
             size += access(it -> it.put(key, stored) == null) ? 1 : 0;
             bound = Math.max(bound, number);
@@ -334,7 +335,7 @@ final class ResultArchive implements Closeable {
 
         @Override
         public void remove(long number) {
-            size -= access(it -> it.remove(new Key(group, number)) == null) ? 0 : 1;
+            size -= access(it -> it.remove(new ResultKey(group, number)) == null) ? 0 : 1;
         }
     }
 }

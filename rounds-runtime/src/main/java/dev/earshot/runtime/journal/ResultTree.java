@@ -22,39 +22,39 @@ final class ResultTree {
 
     private static final int MOST_REWRITTEN_BYTES = 2 << 20;
 
-    record Key(int group, long instance) {}
+    record ResultKey(int group, long instance) {}
 
-    private static final class KeyType extends BasicDataType<Key> {
+    private static final class KeyType extends BasicDataType<ResultKey> {
         private static final int HEAP_BYTES = 24;
 
         /** No page has so many keys. A damaged count in format 5 must not exhaust the heap. */
         private static final int MOST_KEYS = 1 << 20;
 
         @Override
-        public int getMemory(Key key) {
+        public int getMemory(ResultKey key) {
             return HEAP_BYTES;
         }
 
         @Override
-        public void write(WriteBuffer out, Key key) {
+        public void write(WriteBuffer out, ResultKey key) {
             out.putVarInt(key.group()).putVarLong(key.instance());
         }
 
         @Override
-        public Key read(ByteBuffer in) {
-            return new Key(DataUtils.readVarInt(in), DataUtils.readVarLong(in));
+        public ResultKey read(ByteBuffer in) {
+            return new ResultKey(DataUtils.readVarInt(in), DataUtils.readVarLong(in));
         }
 
         @Override
-        public int compare(Key one, Key other) {
+        public int compare(ResultKey one, ResultKey other) {
             return one.group() == other.group()
                     ? Long.compare(one.instance(), other.instance())
                     : Integer.compare(one.group(), other.group());
         }
 
         @Override
-        public Key[] createStorage(int size) {
-            return new Key[Objects.checkIndex(size, MOST_KEYS)];
+        public ResultKey[] createStorage(int size) {
+            return new ResultKey[Objects.checkIndex(size, MOST_KEYS)];
         }
     }
 
@@ -86,7 +86,7 @@ final class ResultTree {
     private final StoreChannel channel;
 
     /** Null until the first access. */
-    private @Nullable MVMap<Key, byte[]> map;
+    private @Nullable MVMap<ResultKey, byte[]> map;
 
     /** Nothing is read or written yet. */
     ResultTree(ByteFile file) {
@@ -94,11 +94,11 @@ final class ResultTree {
     }
 
     /** Runs the action, with the thread's interrupt put off: MVStore would fail at its next lock. */
-    <T extends @Nullable Object> T access(Function<MVMap<Key, byte[]>, T> action) throws IOException {
+    <T extends @Nullable Object> T access(Function<MVMap<ResultKey, byte[]>, T> action) throws IOException {
         boolean wasInterrupted = Thread.interrupted();
         try {
             if (map == null) {
-                var types = new MVMap.Builder<Key, byte[]>().keyType(new KeyType());
+                var types = new MVMap.Builder<ResultKey, byte[]>().keyType(new KeyType());
                 map = ChannelStore.openStore(channel).openMap(MAP, types.valueType(new ValueType()));
             }
             T answer = action.apply(map);
