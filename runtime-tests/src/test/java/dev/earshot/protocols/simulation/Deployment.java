@@ -3,6 +3,8 @@ package dev.earshot.protocols.simulation;
 import dev.earshot.protocols.consensus.OneThirdRule;
 import dev.earshot.runtime.node.GroupDefinition;
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.PairClaim;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.HashMap;
@@ -45,9 +47,21 @@ record Deployment(boolean sharing, Trust trust, boolean keepsAll) {
                 key -> new GroupDefinition<>("simulated", key.n(), key.groups(), distrustful(), Integer.class, false));
     }
 
+    /** Shared inputs need this claim. It reads a field that only the algorithm's package sees. */
+    private static PairClaim<OneThirdRule<Integer>> validity() {
+        for (var claim : Protocol.of(OneThirdRule<Integer>::new).spec().claims()) {
+            if (claim instanceof Spec.Claim.OfPair<OneThirdRule<Integer>> pair
+                    && pair.name().equals("validity")) {
+                return pair.claim();
+            }
+        }
+        throw new AssertionError("OneThirdRule claims no validity");
+    }
+
     private Protocol<OneThirdRule<Integer>> distrustful() {
         return Protocol.of(OneThirdRule<Integer>::new, spec -> {
             spec.property("agreement", Consensus.agreement());
+            spec.invariant("validity", validity());
             spec.step("irrevocability", Consensus.irrevocability());
             if (trust == Trust.ONE_MAY_LIE) {
                 spec.assume(ValueFaults.onlyFirstLie(p -> 1));
