@@ -55,6 +55,7 @@ class ReadQuorumTest {
     private void start(@Nullable ReadQuorum quorum) {
         start(quorum, Protocol.of(Approval::new, spec -> {
             spec.property("agreement", Consensus.agreement());
+            spec.property("validity", Consensus.validity(p -> p.agrees));
             spec.step("irrevocability", Consensus.irrevocability());
         }));
     }
