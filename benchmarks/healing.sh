@@ -83,8 +83,10 @@ start() {
     classes=$jar
     [ "$p" != 2 ] || classes=${EARSHOT_JAR_P2:-$jar}
     : >"$work/p$p.log"
+    first=true
+    [ ! -e "$work/journal/p$p/journal" ] || first=false
     ip netns exec "$net-$p" "${java[@]}" "-Djdk.net.hosts.file=$work/hosts" -cp "$work/settings:$classes" \
-      dev.earshot.cli.Main node "$work/group.conf" "p$p" </dev/null >>"$work/p$p.log" 2>&1 &
+      dev.earshot.cli.Main node "$work/group.conf" "p$p" "--first-start=$first" </dev/null >>"$work/p$p.log" 2>&1 &
     pids[p]=$!
   done
   for p; do

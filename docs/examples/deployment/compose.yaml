@@ -8,7 +8,7 @@ x-earshot: &earshot
 services:
   p0:
     <<: *earshot
-    command: [node, compose.conf, p0]
+    command: [node, compose.conf, p0, "--first-start=${FIRST_START:-false}"]
     restart: on-failure
     volumes:
       - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
@@ -18,7 +18,7 @@ services:
       - p0:/journal
   p1:
     <<: *earshot
-    command: [node, compose.conf, p1]
+    command: [node, compose.conf, p1, "--first-start=${FIRST_START:-false}"]
     restart: on-failure
     volumes:
       - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
@@ -28,7 +28,7 @@ services:
       - p1:/journal
   p2:
     <<: *earshot
-    command: [node, compose.conf, p2]
+    command: [node, compose.conf, p2, "--first-start=${FIRST_START:-false}"]
     restart: on-failure
     volumes:
       - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro

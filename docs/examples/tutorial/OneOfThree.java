@@ -17,8 +17,10 @@ public final class OneOfThree {
     public static void main(String[] args) {
         // region start
         GroupConfig group = GroupConfig.read(Path.of(args[0]));
-        try (Member<String, String> member =
-                Member.of(LastVoting<String>::new).values(String.class).join(group, args[1])) {
+        try (Member<String, String> member = Member.of(LastVoting<String>::new)
+                .values(String.class)
+                .firstStart(Boolean.getBoolean("first-start"))
+                .join(group, args[1])) {
             member.propose(1, "the wish of " + args[1]).thenAccept(System.out::println);
             member.stopped().toCompletableFuture().join();
         }

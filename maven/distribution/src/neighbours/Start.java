@@ -43,7 +43,7 @@ public class Start {
                 """);
         var system = ActorSystem.create(Behaviors.empty(), "application", config.withFallback(ConfigFactory.load()).resolve());
         Cluster.get(system).manager().tell(Join.create(system.address()));
-        var builder = MemberBehavior.of(MyLastVoting<String>::new).values(String.class).sharingProposals();
+        var builder = MemberBehavior.of(MyLastVoting<String>::new).values(String.class).sharingProposals().firstStart(true);
         var members = Stream.of(0, 1, 2)
                 .map(p -> system.systemActorOf(builder.create("orders", 3, p), "p" + p, MemberBehavior.props()))
                 .toList();

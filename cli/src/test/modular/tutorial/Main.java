@@ -60,7 +60,7 @@ public final class Main {
             @Override
             public void restore(InputStream in) {}
         };
-        try (LogHost host = LogHost.builder().join(group, "p0")) {
+        try (LogHost host = LogHost.builder().firstStart(true).join(group, "p0")) {
             System.out.println("log answered at index " + host.open("echo", echo).append(new byte[1]).join().index());
         }
     }

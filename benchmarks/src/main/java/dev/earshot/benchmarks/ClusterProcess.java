@@ -104,6 +104,7 @@ final class ClusterProcess {
                         cluster.close();
                     }
                 })
+                .firstStart(true)
                 .join(group, name);
         while (!member.status().toCompletableFuture().join().isReady()) {
             Thread.sleep(10);

@@ -40,7 +40,7 @@ public final class KeptResultsBenchmark {
     private KeptResultsBenchmark(Path folder) throws IOException {
         group = GroupConfig.read(Loopback.write(folder, N, ""));
         for (int p = 0; p < N; p++) {
-            members.add(start(p));
+            members.add(start(p, true));
         }
     }
 
@@ -56,7 +56,7 @@ public final class KeptResultsBenchmark {
         benchmark.members.forEach(Member::close);
     }
 
-    private Member<Integer, Integer> start(int p) {
+    private Member<Integer, Integer> start(int p, boolean isFirst) {
         Carrier memory = new Carrier() {
             @Override
             public void open(Consumer<byte[]> arrived, Consumer<RuntimeException> failed) {
@@ -75,6 +75,7 @@ public final class KeptResultsBenchmark {
         };
         return Member.of(LastVoting<Integer>::new)
                 .carrier(memory)
+                .firstStart(isFirst)
                 .notices(line -> {})
                 .join(group, "p" + p);
     }
@@ -129,7 +130,7 @@ public final class KeptResultsBenchmark {
             decideUpTo(decided + 2L * IN_FLIGHT);
             members.get(0).close();
             long began = System.nanoTime();
-            members.set(0, start(0));
+            members.set(0, start(0, false));
             if (members.get(0).read(decided).toCompletableFuture().join().isEmpty()) {
                 throw new IllegalStateException("the restart has lost the result of instance " + decided);
             }

@@ -100,6 +100,7 @@ final class StepLoad {
         Member<Integer, Integer> member = Member.of(Table::new)
                 .notices(notice -> {})
                 .carrier(new NoPeers())
+                .firstStart(true)
                 .join(GroupConfig.read(file), "p0");
         AtomicLong last = new AtomicLong();
         return instances -> LongStream.range(0, instances / WEIGHT)

@@ -71,8 +71,9 @@ final class TcpMembersEngine implements Engine {
         for (int p = 0; p < N; p++) {
             int self = p;
             Proposer proposer = engine.proposers.get(p);
-            Member<Object, Object> member =
-                    Member.ofAny(Algorithm.LAST_VOTING.protocol()).join(group, "p" + p);
+            Member<Object, Object> member = Member.ofAny(Algorithm.LAST_VOTING.protocol())
+                    .firstStart(true)
+                    .join(group, "p" + p);
             engine.closing.add(member::close);
             proposer.propose =
                     instance -> member.propose(instance, self).whenComplete((value, thrown) -> proposer.next(thrown));
@@ -114,7 +115,9 @@ final class TcpMembersEngine implements Engine {
                     .manager()
                     .tell(new JoinSeedNodes(List.of(systems.get(0).address())));
             ActorRef<Command<Object, Object>> member = system.systemActorOf(
-                    MemberBehavior.ofAny(Algorithm.LAST_VOTING.protocol()).create("actors", N, p),
+                    MemberBehavior.ofAny(Algorithm.LAST_VOTING.protocol())
+                            .firstStart(true)
+                            .create("actors", N, p),
                     "member",
                     MemberBehavior.props());
             Behavior<StatusReply<Decision<Object>>> replies = Behaviors.receiveMessage(reply -> {

@@ -220,8 +220,10 @@ class CommandLineSurfaceTest {
         both("run ECHO --n 1 -P flip=0 --synchronous");
         Path group = Loopback.write(folder, 1, "protocol = LastVoting\ntls {}");
         text("certificates group.conf");
-        try (Member<Integer, Integer> member =
-                Member.of(LastVoting<Integer>::new).values(Integer.class).join(GroupConfig.read(group), "p0")) {
+        try (Member<Integer, Integer> member = Member.of(LastVoting<Integer>::new)
+                .values(Integer.class)
+                .firstStart(true)
+                .join(GroupConfig.read(group), "p0")) {
             assertThat(member.propose(1, 1).toCompletableFuture().join()).isEqualTo(1);
             both("propose group.conf --inputs 1");
             both("status group.conf");

@@ -8,7 +8,6 @@ import dev.earshot.protocols.Catalog;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.node.Member;
-import dev.earshot.runtime.node.MemberBuilder;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
@@ -24,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +55,7 @@ class DeploymentTest {
         return Ran.in(folder, line.split(" "));
     }
 
-    private Process node(String name) throws IOException {
+    private Process node(String name, boolean isFirst) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -64,7 +65,8 @@ class DeploymentTest {
                         Main.class.getName(),
                         "node",
                         "group.conf",
-                        name)
+                        name,
+                        "--first-start=" + isFirst)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -94,8 +96,8 @@ class DeploymentTest {
         Files.writeString(file, Files.readString(file).replaceFirst(" }", ", metrics-port = " + metrics + " }"));
         assertThat(earshot("certificates group.conf").out()).contains("wrote tls/p1.key", "These are for tests.");
         assertThat(earshot("certificates group.conf").err()).contains("keys and certificates are never overwritten");
-        Process first = node("p0");
-        Process second = node("p1");
+        Process first = node("p0", true);
+        Process second = node("p1", true);
         awaitLine(first, "p0 hears of p1");
         awaitLine(second, "p1 hears of p0");
         List<String> before = decided(earshot("propose group.conf --instances 50 --inputs 7,8"));
@@ -111,7 +113,7 @@ class DeploymentTest {
         }
 
         kill();
-        Process again = node("p0");
+        Process again = node("p0", false);
         awaitLine(again, "p0 has read its journal: instances up to 50");
 
         assertThat(decided(earshot("propose group.conf --instances 50 --inputs 1,2 --from 1")))
@@ -194,30 +196,45 @@ class DeploymentTest {
     void a_client_finds_members_that_disagree() throws IOException {
         GroupConfig group = GroupConfig.read(Loopback.write(
                 folder, 2, "protocol = FloodMin\nparameters.f = 1\npolicy { synchronous = true, timeout = 1ms }"));
-        Carrier cut = new Carrier() {
-            @Override
-            public void open(Consumer<byte[]> frames, Consumer<RuntimeException> failed) {}
-
-            @Override
-            public void send(int to, byte[] frame) {}
-
-            @Override
-            public void close() {}
-        };
-        MemberBuilder<Object, Object, ?> builder = Member.ofAny(
-                        Catalog.find("FloodMin").orElseThrow().load(2, Map.of("f", 1)))
-                .carrier(cut)
-                .firstStart(true);
-        Member<?, ?> first = builder.join(group, "p0");
-        Member<?, ?> second = builder.join(group, "p1");
+        Map<Integer, Consumer<byte[]>> gates = new ConcurrentHashMap<>();
+        Member<?, ?> first = floodMin(group, 0, gates);
+        Member<?, ?> second = floodMin(group, 1, gates);
 
         try (first;
                 second) {
+            while (!Stream.of(first, second)
+                    .allMatch(it -> it.status().toCompletableFuture().join().isReady())) {
+                LockSupport.parkNanos(5_000_000);
+            }
+            gates.clear();
+
             assertThat(earshot("propose group.conf --inputs 4,4").exit()).isZero();
             assertThat(earshot("propose group.conf --inputs 4,5").out())
                     .startsWith("REFUTED  FloodMin.agreement")
                     .contains("p0: 4", "p1: 5");
         }
+    }
+
+    /** A member whose frames go through these gates, as long as they are there. */
+    private static Member<?, ?> floodMin(GroupConfig group, int p, Map<Integer, Consumer<byte[]>> gates) {
+        Carrier carrier = new Carrier() {
+            @Override
+            public void open(Consumer<byte[]> frames, Consumer<RuntimeException> failed) {
+                gates.put(p, frames);
+            }
+
+            @Override
+            public void send(int to, byte[] frame) {
+                gates.getOrDefault(to, lost -> {}).accept(frame);
+            }
+
+            @Override
+            public void close() {}
+        };
+        return Member.ofAny(Catalog.find("FloodMin").orElseThrow().load(2, Map.of("f", 1)))
+                .carrier(carrier)
+                .firstStart(true)
+                .join(group, "p" + p);
     }
 
     @Tag("medium")
@@ -335,7 +352,10 @@ class DeploymentTest {
         assertThat(compose.get("services").keySet()).containsExactlyElementsOf(group.holders());
         assertThat(group.members()).extracting(Endpoint::host).isEqualTo(group.processes());
         compose.get("services").forEach((name, service) -> {
-            Commands.line().parseArgs(service.get("command").toArray(String[]::new));
+            Commands.line()
+                    .parseArgs(service.get("command").stream()
+                            .map(word -> word.replace("${FIRST_START:-false}", "false"))
+                            .toArray(String[]::new));
             KeyFiles keys = group.keys(name).orElseThrow();
             Stream.of(
                             docs.resolve("compose.conf"),
@@ -346,7 +366,8 @@ class DeploymentTest {
                     .forEach(path ->
                             assertThat(service.get("volumes")).contains("./" + path + ":/group/" + path + ":ro"));
             if (group.processes().contains(name)) {
-                assertThat(service.get("command")).containsExactly("node", "compose.conf", name);
+                assertThat(service.get("command"))
+                        .containsExactly("node", "compose.conf", name, "--first-start=${FIRST_START:-false}");
                 assertThat(service.get("volumes"))
                         .contains(name + ":" + group.journal().orElseThrow());
             }

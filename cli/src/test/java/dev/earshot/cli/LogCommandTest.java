@@ -114,7 +114,7 @@ class LogCommandTest {
     @Tag("slow")
     void a_log_is_saved_checked_recovered_and_restored() throws IOException {
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, ""));
-        LogHost.Builder builder = LogHost.builder().notices(line -> {});
+        LogHost.Builder builder = LogHost.builder().firstStart(true).notices(line -> {});
         try (LogHost p0 = builder.join(group, "p0")) {
             p0.open(KeyValueStore.LOG, new KeyValueStore());
             assertThat(log("status group.conf --patience 2m").out())

@@ -115,7 +115,8 @@ class PreviousReleaseTest {
         Client.Settings settings = new Client.Settings(Integer.class, PidSet.all(2), 0, Duration.ofMinutes(2), false);
         try (Client connected = Client.connect(group, Protocol.of(LastVoting<Integer>::new), settings)) {
             client = connected;
-            try (var first = join(group, 0)) {
+            try (var first =
+                    Member.of(LastVoting<Integer>::new).firstStart(true).join(group, "p0")) {
                 awaitReady(first);
                 LongStream.rangeClosed(1, 80).forEach(i -> decideAtBoth(3 * i));
             }

@@ -280,6 +280,6 @@ class ToldResultsTest {
     }
 
     private static Member<Integer, Integer> member(GroupConfig group, String process) {
-        return Member.of(OnlyFirstDecides::new).join(group, process);
+        return Member.of(OnlyFirstDecides::new).firstStart(true).join(group, process);
     }
 }

@@ -6,6 +6,7 @@ import dev.earshot.log.shell.HostSetup;
 import dev.earshot.log.shell.LocalTransport;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
+import dev.earshot.runtime.storage.Founding;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -44,14 +45,14 @@ public final class LocalGroup implements AutoCloseable {
     private final @Nullable MeterRegistry registry;
     private boolean isClosed;
 
-    LocalGroup(int n, HostSetup setup, @Nullable Path directory, @Nullable MeterRegistry registry) {
+    LocalGroup(int n, HostSetup setup, @Nullable Path directory, Founding founding, @Nullable MeterRegistry registry) {
         this.founders = n;
         this.setup = setup;
         this.directory = directory;
         this.registry = registry;
         try {
             loop.call(() -> {
-                IntStream.range(0, n).forEach(i -> hosts.add(start(i)));
+                IntStream.range(0, n).forEach(i -> hosts.add(start(i, founding)));
                 return n;
             });
         } catch (RuntimeException e) {
@@ -107,7 +108,7 @@ public final class LocalGroup implements AutoCloseable {
         stop(i);
         return call(() -> {
             if (host(i).shell.stopped().isDone()) {
-                hosts.set(i, start(i));
+                hosts.set(i, start(i, Founding.IF_EMPTY));
             }
             return host(i);
         });
@@ -116,7 +117,7 @@ public final class LocalGroup implements AutoCloseable {
     /** Starts a further host. It is a member of no log until it has opened it, and a member has added it. */
     public LogHost add() {
         return call(() -> {
-            LogHost host = start(hosts.size());
+            LogHost host = start(hosts.size(), Founding.IF_EMPTY);
             hosts.add(host);
             return host;
         });
@@ -132,7 +133,7 @@ public final class LocalGroup implements AutoCloseable {
         });
     }
 
-    private LogHost start(int i) {
+    private LogHost start(int i, Founding founding) {
         SortedMap<String, String> known = new TreeMap<>();
         for (int p = 0; p < Math.max(founders, i + 1); p++) {
             known.put("p" + p, address(p));
@@ -141,7 +142,7 @@ public final class LocalGroup implements AutoCloseable {
         Path folder = directory == null ? null : directory.resolve(name);
         Meters meters = registry == null ? null : Meters.in(registry);
         HostRunner shell =
-                HostRunner.start(name, known, setup, loop, new LocalTransport(name, running), folder, meters);
+                HostRunner.start(name, known, setup, loop, new LocalTransport(name, running), folder, founding, meters);
         return new LogHost(shell, address(i), false);
     }
 

@@ -15,6 +15,7 @@ import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.text.DurationText;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.tls.Tls;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * One member of any number of logs, which share its thread, its connections and its syncs. Thread-safe.
  *
  * <pre>{@code
- * LogHost host = LogHost.builder().join(GroupConfig.read(file), "p0");
+ * LogHost host = LogHost.builder().firstStart(true).join(GroupConfig.read(file), "p0");
  * ReplicatedLog<Counter> log = host.open("counter", new Counter());
  * }</pre>
  */
@@ -73,7 +74,8 @@ public final class LogHost implements AutoCloseable {
 
     /**
      * Opens a log, and restores the machine from what this host has stored of it. A new log is founded once all members
-     * that the host was started with have opened it. If they have it already, this member joins them. Requests wait.
+     * that the host was started with have opened it, and each has another log or its
+     * {@linkplain Builder#firstStart first start}. If they have it already, this member joins them. Requests wait.
      *
      * @param log 1 to 255 ASCII letters, digits and the signs {@code _ . : / -}
      * @param machine in its initial state; from here on, only the log may call it
@@ -125,6 +127,10 @@ public final class LogHost implements AutoCloseable {
         @Nullable
         Path directory;
 
+        /** Whether Earshot's own tool has made the folders. */
+        boolean isOwnStorage;
+
+        private boolean isFirstStart;
         private boolean isInMemory;
         private @Nullable MeterRegistry registry;
         private @Nullable Consumer<String> notices;
@@ -207,6 +213,18 @@ public final class LogHost implements AutoCloseable {
         public Builder directory(Path directory) {
             this.directory = Objects.requireNonNull(directory, "directory");
             isInMemory = false;
+            return this;
+        }
+
+        /**
+         * Whether this start founds the group. Each member needs it until its first log is founded, and it is refused
+         * once the folder has a log. Without it, an empty folder counts as a lost one: the member only fetches logs from
+         * the others. {@link #inMemory} and {@link #local} do not need it.
+         *
+         * @since 0.11.0
+         */
+        public Builder firstStart(boolean founds) {
+            isFirstStart = founds;
             return this;
         }
 
@@ -325,7 +343,15 @@ public final class LogHost implements AutoCloseable {
             }
             HostEventLoop loop = new HostEventLoop(name, true);
             try {
-                HostRunner shell = HostRunner.start(name, founders, setup, loop, transport, folder, meters);
+                HostRunner shell = HostRunner.start(
+                        name,
+                        founders,
+                        setup,
+                        loop,
+                        transport,
+                        folder,
+                        Founding.of(isFirstStart, isOwnStorage),
+                        meters);
                 shell.stopped().whenComplete((closed, failure) -> loop.end());
                 return new LogHost(shell, address, true);
             } catch (RuntimeException e) {
@@ -338,7 +364,7 @@ public final class LogHost implements AutoCloseable {
         /** Starts the members p0, p1, … in this JVM, in memory unless {@link #directory} was called. */
         public LocalGroup local(int n) {
             HostEventLoop.refuseToWait();
-            return new LocalGroup(n, setup(n), directory, registry);
+            return new LocalGroup(n, setup(n), directory, Founding.of(isFirstStart, true), registry);
         }
 
         static SortedMap<String, String> checked(Map<String, String> addresses) {

@@ -46,6 +46,11 @@ public final class LogInternals {
         builder.protocol = protocol;
     }
 
+    /** Has the members found their logs if their folders are empty. The caller has made those folders. */
+    public static void foundIfEmpty(LogHost.Builder builder) {
+        builder.isOwnStorage = true;
+    }
+
     /** Whether the member has a store in its folder. */
     public static boolean hasStore(GroupConfig group, String member) {
         return group.journal()

@@ -293,7 +293,7 @@ class LogAdminTest {
     void a_client_saves_a_log_of_several_pieces_although_its_snapshot_has_rotted() throws IOException {
         GroupConfig one = GroupConfig.read(Loopback.write(folder, 1, ""));
         String large = "x".repeat(400_000);
-        try (LogHost host = Logs.steady().join(one, "p0");
+        try (LogHost host = Logs.steady().firstStart(true).join(one, "p0");
                 LogClient client =
                         LogClient.builder().patience(Duration.ofMinutes(5)).connect(one, "a")) {
             Logs.append(host.open("a", new ConcatenatingMachine()), large);

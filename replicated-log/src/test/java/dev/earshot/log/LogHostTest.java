@@ -76,14 +76,14 @@ class LogHostTest {
         GroupConfig group = group(3, "");
         String large = "x".repeat(ReplicatedLog.MAX_COMMAND_BYTES);
         LogHost.Builder builder = builder().snapshotBytes(1 << 20);
-        List<ReplicatedLog<ConcatenatingMachine>> logs = start(builder, group);
+        List<ReplicatedLog<ConcatenatingMachine>> logs = start(builder.firstStart(true), group);
         append(logs.get(1), large);
         append(logs.get(2), "a");
         logs.forEach(log -> await(log, status -> status.snapshotSlot() > 0));
         close();
 
         Files.move(folder.resolve("journal/p2-log"), folder.resolve("lost"));
-        logs = start(builder, group);
+        logs = start(builder.firstStart(false), group);
         awaitSeat(logs.get(2));
         logs.get(2).handOver("p2").join();
         hosts.get(0).close();
@@ -116,6 +116,7 @@ class LogHostTest {
                     .protocol(LastVoting::new)
                     .tls(group.name(), group.keys(name).orElseThrow())
                     .directory(folder.resolve(name))
+                    .firstStart(!name.equals("p2"))
                     .join(known, name)));
         }
         append(logs.get(1), "a");
@@ -176,7 +177,7 @@ class LogHostTest {
     void a_start_that_is_refused_frees_its_port_and_folder() throws IOException {
         GroupConfig group = group(2, "");
         Path own = folder.resolve("own");
-        LogHost first = builder().directory(own).join(group, "p0");
+        LogHost first = builder().directory(own).firstStart(true).join(group, "p0");
         hosts.add(first);
 
         assertThatThrownBy(() -> builder().join(group, "p0"))
@@ -192,8 +193,9 @@ class LogHostTest {
                         () -> builder().directory(folder.resolve("group.conf")).join(group, "p0"))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("group.conf");
-        ReplicatedLog<ConcatenatingMachine> log = open(builder().directory(own).join(group, "p0"));
-        open(builder().join(group, "p1"));
+        ReplicatedLog<ConcatenatingMachine> log =
+                open(builder().directory(own).firstStart(true).join(group, "p0"));
+        open(builder().firstStart(true).join(group, "p1"));
         assertThat(append(log, "a")).isEqualTo(1);
     }
 

@@ -47,7 +47,7 @@ final class EarshotCluster implements BenchmarkCluster {
 
     private static LogHost.Builder builder(ClusterSetup setup, Path directory) {
         return setup.synced()
-                ? LogHost.builder().directory(directory)
+                ? LogHost.builder().directory(directory).firstStart(true)
                 : LogHost.builder().inMemory();
     }
 

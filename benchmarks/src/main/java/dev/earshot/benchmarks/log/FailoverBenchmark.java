@@ -6,6 +6,7 @@ import dev.earshot.benchmarks.log.BenchmarkOptions.Option;
 import dev.earshot.log.LogClient;
 import dev.earshot.log.LogHost;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -141,6 +142,7 @@ final class FailoverBenchmark implements AutoCloseable {
                 Arrays.stream(args[1].split(",")).map(Integer::valueOf).toList();
         try (LogHost host = LogHost.builder()
                 .directory(Path.of(args[2]))
+                .firstStart(Files.notExists(Path.of(args[2], "meta")))
                 .timeout(Duration.ofMillis(Long.parseLong(args[3])))
                 .join(EarshotCluster.addresses(ports), args[0])) {
             host.open(EarshotCluster.LOG, new EarshotCluster.Machine(state));

@@ -1,6 +1,7 @@
 package dev.earshot.benchmarks.service;
 
 import dev.earshot.log.LogClient;
+import dev.earshot.log.LogInternals;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import io.netty.bootstrap.Bootstrap;
@@ -122,7 +123,14 @@ abstract class ServiceCluster implements AutoCloseable {
             @Override
             List<String> command(int member) {
                 return List.of(
-                        launcher, "log", "serve", file.toString(), "p" + member, "--port", "" + port(member, true));
+                        launcher,
+                        "log",
+                        "serve",
+                        file.toString(),
+                        "p" + member,
+                        "--port",
+                        "" + port(member, true),
+                        "--first-start=" + !LogInternals.hasStore(GroupConfig.read(file), "p" + member));
             }
 
             @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "node",
         description = {
             "Run one process of a group on several machines, until it is stopped.",
-            "It resumes from its journal. Without one it waits until all others are up."
+            "It resumes from its journal. Without one it waits for all others, and founds no group."
         })
 public final class NodeCommand implements Command {
     @Mixin
@@ -38,8 +38,7 @@ public final class NodeCommand implements Command {
 
     @Option(
             names = "--first-start",
-            description = "Declare that this process has never run, so that it waits for nobody. Never put it into"
-                    + " a script: a process that has run may vote twice.")
+            description = "Found a new group. Give it to each member once; it is refused on a folder that has run.")
     boolean first;
 
     @Mixin

@@ -85,6 +85,11 @@ final class ServeCommand implements Command {
     @Nullable
     Path partOf;
 
+    @Option(
+            names = "--first-start",
+            description = "Found a new store. Give it to each member once; it is refused on a folder that has run.")
+    boolean isFirstStart;
+
     @Mixin
     LogProtocolAdmission admission = new LogProtocolAdmission();
 
@@ -140,10 +145,14 @@ final class ServeCommand implements Command {
 
     private LogHost.Builder builder(Console console, GroupConfig group) {
         LogHost.Builder builder = LogHost.builder()
+                .firstStart(isFirstStart)
                 .timeout(options.timeout())
                 .patience(options.patience())
                 .notices(line -> console.err().println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line));
 
+        if (partOf != null) {
+            LogInternals.foundIfEmpty(builder);
+        }
         if (group.journal().isEmpty()) {
             builder.inMemory();
         }

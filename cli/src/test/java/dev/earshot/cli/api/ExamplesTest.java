@@ -348,8 +348,10 @@ class ExamplesTest {
     void a_member_decides_and_a_client_proposes() throws IOException, InterruptedException {
         Path file = Loopback.write(folder, 1, "");
         GroupConfig group = GroupConfig.read(file);
-        try (Member<String, String> member =
-                Member.of(LastVoting<String>::new).values(String.class).join(group, "p0")) {
+        try (Member<String, String> member = Member.of(LastVoting<String>::new)
+                .values(String.class)
+                .firstStart(true)
+                .join(group, "p0")) {
             String decided = member.propose(1, "a").toCompletableFuture().join();
             System.out.println(decided);
         }
@@ -402,7 +404,7 @@ class ExamplesTest {
             System.out.println(sum);
         }
         Path file = Loopback.write(folder, 1, "");
-        LogHost host = LogHost.builder().join(GroupConfig.read(file), "p0");
+        LogHost host = LogHost.builder().firstStart(true).join(GroupConfig.read(file), "p0");
         ReplicatedLog<Counter> log = host.open("counter", new Counter());
 
         try (host) {

@@ -17,8 +17,10 @@ import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.specs.net.RawRespClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -28,8 +30,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +59,8 @@ class FrozenLogsTest {
     @TempDir
     Path folder;
 
+    private final ScheduledExecutorService operator = Executors.newSingleThreadScheduledExecutor();
+
     /** Unpacks the folders of a group, under the names that a local group gives them. */
     private Path unpack(FrozenRelease release, String group) throws IOException {
         try (ZipFile zip = new ZipFile(release.file("logs.zip").toFile())) {
@@ -64,7 +72,26 @@ class FrozenLogsTest {
                 }
             }
         }
+        var unused =
+                operator.scheduleWithFixedDelay(() -> confirm(folder.resolve(group)), 0, 50, TimeUnit.MILLISECONDS);
         return folder.resolve(group);
+    }
+
+    /** An unpacked folder is a copy, and its member takes the operator's answer only while it runs. */
+    private static void confirm(Path group) {
+        try (DirectoryStream<Path> members = Files.newDirectoryStream(group, Files::isDirectory)) {
+            for (Path member : members) {
+                Files.write(member.resolve(".moved"), new byte[0]);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @AfterEach
+    void dismissOperator() throws InterruptedException {
+        operator.shutdown();
+        assertThat(operator.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
     }
 
     private static List<String> released(String program) throws IOException {

@@ -93,6 +93,7 @@ class FrozenProgramsTest {
         member = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
+                        "-Dfirst-start=true",
                         "-cp",
                         classes + File.pathSeparator + System.getProperty("java.class.path"),
                         "tutorial.OneOfThree",

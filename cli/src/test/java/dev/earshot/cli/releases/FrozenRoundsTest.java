@@ -105,7 +105,8 @@ class FrozenRoundsTest {
     @Test
     void a_deployed_member_derives_the_same_common_coins() throws IOException {
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 1, ""));
-        try (Member<Integer, Integer> member = Member.of(Dice::new).join(group, "p0")) {
+        try (Member<Integer, Integer> member =
+                Member.of(Dice::new).firstStart(true).join(group, "p0")) {
             assertThat(LongStream.of(1, 2, 3, 1000)
                             .mapToObj(instance -> member.propose(instance, 0)
                                     .toCompletableFuture()

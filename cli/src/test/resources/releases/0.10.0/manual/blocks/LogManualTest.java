@@ -22,7 +22,7 @@ class LogManualTest {
     void a_member_is_deployed_and_a_client_appends(@TempDir Path folder) throws IOException {
         Path file = GroupFile.ofOneMember(folder);
         // region join
-        LogHost host = LogHost.builder().join(GroupConfig.read(file), "p0");
+        LogHost host = LogHost.builder().firstStart(true).join(GroupConfig.read(file), "p0");
         ReplicatedLog<Counter> log = host.open("counter", new Counter());
         // endregion
         try (host) {

@@ -45,7 +45,7 @@ class SeatsTest {
         var addresses = Stream.generate(CompletableFuture<URI>::new).limit(running).toList();
         Behavior<Void> guardian = Behaviors.setup(context -> {
             for (int p = 0; p < running; p++) {
-                var algorithm = MemberBehavior.of(MyLastVoting<String>::new);
+                var algorithm = MemberBehavior.of(MyLastVoting<String>::new).firstStart(true);
                 context.spawn(Seats.create(algorithm, 3, p, 0, addresses.get(p)::complete), "p" + p);
             }
             return Behaviors.empty();

@@ -13,11 +13,26 @@ public final class OutageDiagnosis {
 
     private OutageDiagnosis() {}
 
-    /** For a member whose folder is a copy. */
-    public static String ofCopy(String self, Collection<String> awaited) {
-        return self + " has a copied folder, which may be old, and waits to hear from " + names(awaited)
-                + "; start all members; only if this folder is surely the latest of " + self
-                + ", create the file .moved in it and start again";
+    /**
+     * For a member whose folder is a copy.
+     *
+     * @param request tells the operator how to confirm the copy
+     */
+    public static String ofCopy(String self, Collection<String> awaited, String request) {
+        List<String> peers = awaited.stream().filter(it -> !it.equals(self)).toList();
+        return self + " runs on a copy of its folder, and waits for "
+                + (peers.isEmpty()
+                        ? "its operator: it is the only voter"
+                        : names(peers)
+                                + " to check that the copy is the latest, which no member with a lost or copied folder can")
+                + "; " + request;
+    }
+
+    /** For a member that has no log at all, and may found none. */
+    public static String ofEmptyFolder(String self) {
+        return self
+                + " has an empty folder, and waits for a member that has the log; if the log has run, bring its folders back;"
+                + " if it is new, start each member once with --first-start, or firstStart(true) in Java";
     }
 
     /** For a member that has its votes, but not the snapshot before them. */
@@ -27,9 +42,11 @@ public final class OutageDiagnosis {
     }
 
     /** For a member without any state. */
-    public static String ofBlank(String self, Collection<String> unheard, boolean isFetching) {
+    public static String ofBlank(String self, Collection<String> unheard, boolean isFetching, boolean mayFound) {
         if (isFetching) {
             return self + " has an empty folder, and is fetching the log; wait for it";
+        } else if (!mayFound) {
+            return ofEmptyFolder(self);
         }
         return self + " has no state of the log, and a new log is bootstrapped only by all members; "
                 + (unheard.isEmpty()

@@ -9,14 +9,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a member whose folder was rolled back from voting. After a restart, a peer takes its frames only once it has
  * found the point that the peer remembers. A member that sees by itself that its folder is a copy also waits for the
- * peers that are down.
+ * peers that are down, or for its operator.
  */
 public final class RollbackGuard {
     private static final class Link {
@@ -38,7 +38,7 @@ public final class RollbackGuard {
     public RollbackGuard(@Nullable StoreIntegrity upkeep, Consumer<String> answer) {
         this.upkeep = upkeep;
         this.answer = answer;
-        isHeld = upkeep != null && upkeep.marks().isCopy();
+        isHeld = upkeep != null && upkeep.isCopy();
     }
 
     private Link link(String peer) {
@@ -82,8 +82,10 @@ public final class RollbackGuard {
                 answer.accept(from);
             }
             link.checked = mine;
-            link.hasVouched = true;
         }
+        // a peer that remembers nothing may have lost its folder, and one that shows no point of its own is a copy too
+        link.hasVouched |=
+                mine.start() != 0 && mine.equals(link.checked) && stamp.own().start() != 0;
         SyncPoint known = marks.of(frame.disk());
         long start = stamp.own().start();
         if (start != 0
@@ -102,17 +104,36 @@ public final class RollbackGuard {
         return isHeld;
     }
 
-    /** The voters that have not said what they remember, if they are a majority with this member; otherwise none. */
+    /**
+     * The voters that have not vouched for the copy, if they are a majority with this member; otherwise none. The only
+     * voter awaits itself, since nobody else can vouch.
+     */
     public List<String> awaited(String self, Collection<String> voters) {
+        if (voters.size() == 1 && voters.contains(self)) {
+            return List.of(self);
+        }
         List<String> silent = voters.stream()
                 .filter(it -> !it.equals(self) && !link(it).hasVouched)
                 .toList();
         return 2 * (silent.size() + 1) > voters.size() ? silent : List.of();
     }
 
-    /** Nobody is awaited any more. */
-    public void release() {
+    /**
+     * Keeps the folder's mark fresh, and releases a copy that the peers or the operator have vouched for.
+     *
+     * @param havePeersVouched asked only while the member is held
+     * @return whether it has released the copy
+     */
+    public boolean tick(long now, BooleanSupplier havePeersVouched) {
+        if (upkeep == null) {
+            return false;
+        }
+        upkeep.renewMark(now);
+        if (!isHeld || !(havePeersVouched.getAsBoolean() || upkeep.takeConfirmation())) {
+            return false;
+        }
         isHeld = false;
-        Objects.requireNonNull(upkeep).confirmCopy();
+        upkeep.confirmCopy();
+        return true;
     }
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Founds a log when every founder has said that it knows of no founding, and has named the same disks of all founders.
  * A member that has the log never says so, and what it said before cannot name a disk that is newer. Neither two halves
- * nor members with new disks can therefore found it a second time.
+ * nor members with new disks can therefore found it a second time. A member that {@linkplain ReplicaHost#mayFound may
+ * not found} names no disks, so it only asks for the log.
  *
  * <p>The log may have gained members since the founders were listed, so any other member that is heard has a say too.
  */
@@ -106,9 +107,9 @@ final class LogBootstrap {
                 : null;
     }
 
-    /** The founding that follows from the disks, once all are known. */
+    /** The founding that follows from the disks, once all are known and this member may found. */
     private WalEntry.@Nullable Founded expected() {
-        if (disks.size() < host.founders.size()) {
+        if (!host.mayFound || disks.size() < host.founders.size()) {
             return null;
         }
         List<ConfiguredMember> seats = new ArrayList<>();

@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -176,13 +177,16 @@ public final class Replica {
     /** Why the log does not serve here, and what to do; empty if it does. */
     public String diagnosis() {
         if (!host.awaited().isEmpty()) {
-            return OutageDiagnosis.ofCopy(host.name, host.awaited());
+            return OutageDiagnosis.ofCopy(
+                    host.name,
+                    host.awaited(),
+                    Objects.requireNonNull(host.store.upkeep()).confirmationRequest());
         }
         if (snapshots.lost >= 0) {
             return OutageDiagnosis.ofLostSnapshot(host.name, snapshots.lost);
         }
         return founding != null
-                ? OutageDiagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null)
+                ? OutageDiagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null, host.mayFound)
                 : OutageDiagnosis.of(host.name, position(), host.heard());
     }
 
@@ -310,8 +314,10 @@ public final class Replica {
             founding = new LogBootstrap(host, log, peers);
             host.inform(
                     log,
-                    "has no state here; it is fetched if another member has it, and otherwise bootstrapped once all of "
-                            + host.founders.keySet() + " are up",
+                    host.mayFound
+                            ? "has no state here; it is fetched if another member has it, and otherwise bootstrapped once all of "
+                                    + host.founders.keySet() + " are up"
+                            : OutageDiagnosis.ofEmptyFolder(host.name),
                     line -> host.outages.began(this, line));
             contactFounders();
         } else {
@@ -328,12 +334,17 @@ public final class Replica {
     }
 
     private void found(WalEntry.Founded founded) {
-        founding = null;
-        host.outages.forget(this);
+        endFounding();
         promise.founded(host.append(log, founded));
         state.found(founded.lineage(), founded.config());
         donor.genesis = founded.config();
         progress.reseat();
+    }
+
+    private void endFounding() {
+        founding = null;
+        host.mayFound = true;
+        host.outages.forget(this);
     }
 
     /** Goes on from the snapshot that has been fetched. */
@@ -343,8 +354,7 @@ public final class Replica {
             notice("has repaired its snapshot from another member, and kept its votes");
             replay();
         } else if (snapshots.restore()) {
-            founding = null;
-            host.outages.forget(this);
+            endFounding();
             tail.reset(state.slot);
             window.jumped();
             clock.restored(state.time);

@@ -78,6 +78,9 @@ public final class ReplicaHost {
     /** About the heap that a restart needs for the slots after the snapshots of all logs. */
     long replayed;
 
+    /** Whether this is its first start, or it has some log. Otherwise its folder may be a lost one. */
+    boolean mayFound;
+
     private long now;
     private long nextTick;
     private boolean lingers;
@@ -113,6 +116,7 @@ public final class ReplicaHost {
         tails = new LogTail.Pool(settings.memory());
         takeover = LogBatch.takeover(name);
         disk = store.disk();
+        mayFound = store.mayFound();
         guard = new RollbackGuard(store.upkeep(), this::reconnected);
         scrubs = new ScrubSchedule(store.upkeep(), ports);
         boot = ports.random() | 1;
@@ -288,9 +292,8 @@ public final class ReplicaHost {
         clocks.readOwn();
         scrubs.tick(now);
         outages.tick(now);
-        if (guard.isHeld() && !replicas.isEmpty() && awaited().isEmpty()) {
-            guard.release();
-            ports.inform("takes part with its copied folder, since no member has seen a later one");
+        if (guard.tick(now, () -> !replicas.isEmpty() && awaited().isEmpty())) {
+            ports.inform("no longer waits: its copied folder is accepted");
         }
         for (PeerLink contact : contacts) {
             if (contact.reachable && !hears(contact)) {

@@ -18,6 +18,7 @@ import dev.earshot.log.store.MemoryStore;
 import dev.earshot.runtime.codec.AliasCodec;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ public final class HostRunner implements HostPorts, MemberNetwork.Listener {
             HostEventLoop loop,
             FrameTransport transport,
             @Nullable Path folder,
+            Founding founding,
             @Nullable Meters meters) {
         this.name = name;
         this.setup = setup;
@@ -90,6 +92,7 @@ public final class HostRunner implements HostPorts, MemberNetwork.Listener {
                         name,
                         setup.identity(),
                         AliasCodec.isNeeded(setup.protocol().protocol()),
+                        founding,
                         random::nextLong,
                         new SyncExecutor(syncer, loop),
                         this::synced,
@@ -122,10 +125,11 @@ public final class HostRunner implements HostPorts, MemberNetwork.Listener {
             HostEventLoop loop,
             FrameTransport transport,
             @Nullable Path folder,
+            Founding founding,
             @Nullable Meters meters) {
         return loop.call(() -> {
             try {
-                return new HostRunner(name, founders, setup, loop, transport, folder, meters);
+                return new HostRunner(name, founders, setup, loop, transport, folder, founding, meters);
             } catch (RuntimeException e) {
                 transport.close();
                 if (meters != null) {

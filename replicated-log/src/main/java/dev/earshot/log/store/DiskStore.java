@@ -2,6 +2,9 @@ package dev.earshot.log.store;
 
 import dev.earshot.log.data.LogLimits;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.FolderMarks;
+import dev.earshot.runtime.storage.Founding;
+import dev.earshot.runtime.storage.OperatorAnswer;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,9 +34,6 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     /** With this many bytes in the filling block, {@link #append} waits for the disk. */
     static final int UNSYNCED = 14 << 20;
 
-    /** With this file, the operator says that a copied folder is the latest. */
-    private static final String MOVED = ".moved";
-
     static final Pattern DISPOSABLE = Pattern.compile(WriteAheadLog.NAMES + "|" + SnapshotStore.NAMES + "|draft-\\d+");
     private static final Pattern TOLERATED = Pattern.compile("meta|meta\\.next|lock|lost\\+found|\\..*");
 
@@ -43,11 +43,14 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     private final Runnable onSynced;
     private final SnapshotStore snapshots;
     private final SyncPointTable marks;
+    private final FolderMarks folderMarks;
+    private final boolean mayFound;
     private final StoreScrubber scrubber;
     private final WalEntryFormat format = new WalEntryFormat();
     private final Map<String, List<WalEntry>> recovered = new HashMap<>();
     private long requested;
     private volatile long synced;
+    private volatile boolean isCopy;
     private volatile @Nullable UncheckedIOException failure;
 
     // held while the segments are written, and taken before the lock of this object
@@ -64,7 +67,13 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     private boolean isScheduled;
 
     private DiskStore(
-            StorageVolume volume, StoreManifest meta, long start, Executor syncer, Runnable onSynced, long segmentBytes)
+            StorageVolume volume,
+            StoreManifest meta,
+            Founding founding,
+            long start,
+            Executor syncer,
+            Runnable onSynced,
+            long segmentBytes)
             throws IOException {
         this.volume = volume;
         this.disk = meta.disk();
@@ -76,10 +85,17 @@ public final class DiskStore implements LogStore, StoreIntegrity {
         segments = new WriteAheadLog(volume, meta, snapshots, segmentBytes);
         drained = segments.scan(files, (entries, slots) -> format.read(entries, snapshots, marks, recovered, slots));
         scrubber = new StoreScrubber(volume, meta.secret(), segments, snapshots, this::attempt);
-        marks.foundAt(volume.place());
-        if (files.contains(MOVED)) {
-            marks.confirmPlace();
+        boolean hasLog = !recovered.isEmpty() || !snapshots.slots().isEmpty();
+        if (hasLog && founding == Founding.DECLARED) {
+            throw StoreManifest.refusal(
+                    volume, "has run before; start its member without --first-start or firstStart(true)");
         }
+        mayFound = hasLog || founding != Founding.NEVER;
+        folderMarks = new FolderMarks(
+                volume, StorageVolume.Access::run, () -> marks.own().position());
+        boolean isNew = !hasLog && meta.segments().isEmpty();
+        isCopy = !isNew && folderMarks.isCopy(marks.folderMark());
+        OperatorAnswer.MOVE.takeFrom(volume);
         // the names that were read may not be durable yet, and nothing may be deleted on their word before they are
         volume.sync();
         for (String name : files) {
@@ -88,11 +104,22 @@ public final class DiskStore implements LogStore, StoreIntegrity {
             }
         }
         try {
-            segments.start(start, drained);
-            volume.delete(MOVED);
+            writeWithNewMark(() -> segments.start(start, drained));
         } catch (IOException e) {
             segments.close();
             throw e;
+        }
+    }
+
+    /** A copy gets no new mark, with which it would pass for the original. */
+    private void writeWithNewMark(StorageVolume.Access writeOfMeta) throws IOException {
+        if (isCopy) {
+            writeOfMeta.run();
+        } else {
+            folderMarks.replace(mark -> {
+                marks.nameFolderMark(mark);
+                writeOfMeta.run();
+            });
         }
     }
 
@@ -115,18 +142,21 @@ public final class DiskStore implements LogStore, StoreIntegrity {
             Executor syncer,
             Runnable onSynced,
             long segmentBytes) {
-        return open(volume, member, identity, false, random, syncer, onSynced, segmentBytes);
+        return open(volume, member, identity, false, Founding.IF_EMPTY, random, syncer, onSynced, segmentBytes);
     }
 
     /**
      * Like {@link #open(StorageVolume, String, Identity, LongSupplier, Executor, Runnable, long)}, for a protocol whose states
      * may have aliases. Its store has format 2 before the first alias is written.
+     *
+     * @param founding whether the member may found a log although its store has none
      */
     public static DiskStore open(
             StorageVolume volume,
             String member,
             Identity identity,
             boolean hasAliases,
+            Founding founding,
             LongSupplier random,
             Executor syncer,
             Runnable onSynced,
@@ -139,6 +169,7 @@ public final class DiskStore implements LogStore, StoreIntegrity {
             return new DiskStore(
                     volume,
                     hasAliases ? meta.withAliases() : meta,
+                    founding,
                     random.getAsLong() | 1,
                     syncer,
                     onSynced,
@@ -223,6 +254,11 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     @Override
     public boolean isDurable() {
         return true;
+    }
+
+    @Override
+    public boolean mayFound() {
+        return mayFound;
     }
 
     @Override
@@ -312,7 +348,7 @@ public final class DiskStore implements LogStore, StoreIntegrity {
             isIdle = !wantsSync;
         }
         if (checkpoint) {
-            segments.checkpoint();
+            writeWithNewMark(segments::checkpoint);
         } else if (isIdle) {
             segments.seal();
         }
@@ -391,9 +427,35 @@ public final class DiskStore implements LogStore, StoreIntegrity {
     }
 
     @Override
+    public boolean isCopy() {
+        return isCopy;
+    }
+
+    @Override
+    public boolean takeConfirmation() {
+        try {
+            return OperatorAnswer.MOVE.takeFrom(volume);
+        } catch (IOException e) {
+            throw explain(volume, e);
+        }
+    }
+
+    @Override
+    public String confirmationRequest() {
+        return OperatorAnswer.MOVE.request(volume);
+    }
+
+    @Override
     public void confirmCopy() {
-        marks.confirmPlace();
+        isCopy = false;
         request(true);
+    }
+
+    @Override
+    public void renewMark(long now) {
+        if (!isCopy && folderMarks.isDue(now)) {
+            request(true);
+        }
     }
 
     @Override
@@ -426,7 +488,7 @@ public final class DiskStore implements LogStore, StoreIntegrity {
             closed = true;
             attempt(() -> {
                 flush();
-                segments.checkpoint();
+                writeWithNewMark(segments::checkpoint);
                 segments.deleteSpares();
             });
             String message = "the log store " + volume + " is closed";

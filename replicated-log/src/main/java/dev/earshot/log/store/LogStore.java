@@ -19,6 +19,11 @@ public interface LogStore extends AutoCloseable {
     /** Whether it keeps entries. If not, none are appended, and snapshots serve only other members. */
     boolean isDurable();
 
+    /** Whether its member may help to found a log at once: it had a log when it was opened, or this is its first start. */
+    default boolean mayFound() {
+        return true;
+    }
+
     /** Hands over, once, the entries that the log had when the store was opened, in order. Some may be obsolete. */
     List<WalEntry> recover(String log);
 

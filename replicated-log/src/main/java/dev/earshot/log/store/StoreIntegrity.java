@@ -12,8 +12,20 @@ public interface StoreIntegrity {
     /** Records that the folder was rolled back, so that it is never opened again. Returns what to throw. */
     UncheckedIOException rolledBack(String witness);
 
+    /** Whether the folder is a copy that has not been confirmed. */
+    boolean isCopy();
+
+    /** Whether the operator has said since the last call that the copy is the latest. */
+    boolean takeConfirmation();
+
+    /** Tells the operator how to say that. */
+    String confirmationRequest();
+
     /** Records soon that the folder, which was copied or moved, is the latest. */
     void confirmCopy();
+
+    /** Replaces the mark of the folder soon, if that is due at this time in nanoseconds. */
+    void renewMark(long now);
 
     /**
      * Checks the next part of the files, on any one thread, and says whether that has completed a pass. It rewrites a

@@ -1,6 +1,7 @@
 package dev.earshot.log.store;
 
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.FolderMarks;
 import dev.earshot.runtime.storage.StorageVolume;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -156,7 +157,10 @@ public final class StoreRebuilder {
                 throw e;
             }
         }
-        meta.write(volume, meta.segments(), snapshots.slots());
+        new FolderMarks(volume, StorageVolume.Access::run, () -> 0).replace(mark -> {
+            meta.marks().nameFolderMark(mark);
+            meta.write(volume, meta.segments(), snapshots.slots());
+        });
         volume.delete(marker);
         volume.sync();
     }

@@ -29,8 +29,7 @@ public final class SyncPointTable {
     private final Map<Long, SyncPoint> others = new LinkedHashMap<>();
 
     private final Map<Long, SyncPoint> unwritten = new LinkedHashMap<>();
-    private long confirmedPlace;
-    private long place;
+    private long folderMark;
     private String witness = "";
     private volatile SyncPoint own = SyncPoint.NONE;
 
@@ -78,20 +77,13 @@ public final class SyncPointTable {
         return true;
     }
 
-    /** Whether the files are a copy of those that the store had when it last took part. */
-    public synchronized boolean isCopy() {
-        return place != confirmedPlace;
+    /** The number of the mark that shows the folder to be no copy. */
+    synchronized long folderMark() {
+        return folderMark;
     }
 
-    synchronized void foundAt(long present) {
-        place = present;
-        if (place == 0 || confirmedPlace == 0) {
-            confirmPlace();
-        }
-    }
-
-    synchronized void confirmPlace() {
-        confirmedPlace = place;
+    synchronized void nameFolderMark(long mark) {
+        folderMark = mark;
     }
 
     synchronized void rolledBack(String by) {
@@ -145,7 +137,7 @@ public final class SyncPointTable {
     /** Writes the last section of the meta file. */
     synchronized void write(DataOutputStream out) throws IOException {
         out.writeInt(VERSION);
-        out.writeLong(confirmedPlace);
+        out.writeLong(folderMark);
         out.writeUTF(witness);
         out.writeInt(starts.size());
         for (Start start : starts) {
@@ -161,7 +153,7 @@ public final class SyncPointTable {
     static SyncPointTable read(long disk, DataInputStream in) throws IOException {
         SyncPointTable marks = new SyncPointTable(disk);
         if (in.available() > 0 && in.readInt() == VERSION) {
-            marks.confirmedPlace = in.readLong();
+            marks.folderMark = in.readLong();
             marks.witness = in.readUTF();
             for (int left = in.readInt(); left > 0; left--) {
                 marks.starts.add(new Start(in.readLong(), in.readLong(), in.readLong()));

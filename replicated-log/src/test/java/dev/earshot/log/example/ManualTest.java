@@ -25,7 +25,7 @@ class ManualTest {
     void a_member_is_deployed_and_a_client_appends(@TempDir Path folder) throws IOException {
         Path file = Loopback.write(folder, 1, "");
         // region join
-        LogHost host = LogHost.builder().join(GroupConfig.read(file), "p0");
+        LogHost host = LogHost.builder().firstStart(true).join(GroupConfig.read(file), "p0");
         ReplicatedLog<Counter> log = host.open("counter", new Counter());
         // endregion
         try (host) {

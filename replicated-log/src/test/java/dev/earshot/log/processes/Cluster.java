@@ -79,6 +79,7 @@ final class Cluster implements Closeable {
                 files.add(events);
                 hosts.add(MemberMain.builder(algorithm, child.folder, events)
                         .notices(line -> {})
+                        .firstStart(true)
                         .join(addresses, child.name));
             }
             List<ReplicatedLog<Registers>> logs = hosts.stream()

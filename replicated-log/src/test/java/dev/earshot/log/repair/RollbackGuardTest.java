@@ -87,6 +87,7 @@ class RollbackGuardTest {
 
     @Test
     void a_copy_awaits_those_who_are_a_majority_with_it_and_does_not_bar_the_original() {
+        p1.greets(p0);
         Member copy = new Member("p1", p1.volume.copy(false));
         copy.greets(p0);
 
@@ -97,12 +98,29 @@ class RollbackGuardTest {
     }
 
     @Test
-    void the_operator_can_vouch_for_one_copy() throws IOException {
+    void neither_a_copy_nor_a_new_folder_vouches_for_a_copy() {
+        p1.greets(p0);
+        p0.greets(p1);
+        p0.vote();
+        Member copy = new Member("p1", p1.volume.copy(false));
+
+        copy.greets(new Member("p0", p0.volume.copy(false)));
+        copy.greets(new Member("p0", new SimulatedVolume(3)));
+
+        assertThat(copy.guard.awaited("p1", List.of("p0", "p1"))).containsExactly("p0");
+        assertThat(copy.guard.awaited("p1", List.of("p1"))).containsExactly("p1");
+    }
+
+    @Test
+    void the_operator_vouches_for_one_copy_while_its_member_runs() throws IOException {
         p1.volume.create(".moved").close();
-
         Member moved = new Member("p1", p1.volume.copy(false));
+        assertThat(moved.guard.tick(0, () -> false)).isFalse();
 
-        assertThat(moved.guard.isHeld()).isFalse();
+        moved.volume.create(".moved").close();
+
+        assertThat(moved.guard.tick(1, () -> false)).isTrue();
+        assertThat(new Member("p1", moved.volume).guard.isHeld()).isFalse();
         assertThat(new Member("p1", moved.volume.copy(false)).guard.isHeld()).isTrue();
     }
 }

@@ -51,7 +51,7 @@ enum PlantedBug {
     DIGEST_MISSING_FROM_SNAPSHOTS(
             Check.NO_FAILURE, "replica/ReplicatedState", "answersHash = in.readLong();", "in.readLong();"),
     ROLLBACK_UNNOTICED(Check.DURABILITY, "repair/RollbackGuard", "if (!marks.has(mine))", "if (mine.position() < 0)"),
-    COPY_VOTES_AT_ONCE(Check.LINEARIZABILITY, "repair/RollbackGuard", "upkeep.marks().isCopy()", "false"),
+    COPY_VOTES_AT_ONCE(Check.LINEARIZABILITY, "repair/RollbackGuard", "upkeep.isCopy()", "false"),
     DAMAGED_SEGMENT_KEPT(Check.DURABILITY, "store/WriteAheadLog", "|| finished.get(i).isDamaged", ""),
     PARTS_OF_FRAMES_IGNORED(
             Check.BANDWIDTH, "replica/ReplicaHost", "PeerLink contact = byName.get(from);", "PeerLink contact = null;"),

@@ -174,7 +174,7 @@ class DiskStoreTest {
         volume.heal();
         assertThatThrownBy(draft::commit).hasMessage(message);
         draft.discard();
-        assertThat(volume.list()).containsExactly("meta", "segment-0000000000000001");
+        assertThat(volume.list()).containsExactly(".mark-1", "meta", "segment-0000000000000001");
     }
 
     @Test
@@ -190,7 +190,7 @@ class DiskStoreTest {
 
         assertThatThrownBy(empty::commit).isInstanceOf(IOException.class);
         assertThat(next.snapshot("a")).isNull();
-        assertThat(volume.list()).containsExactly("meta", "segment-0000000000000002");
+        assertThat(volume.list()).containsExactly(".mark-3", "meta", "segment-0000000000000002");
     }
 
     @Test
@@ -214,7 +214,7 @@ class DiskStoreTest {
                 }
             }
         }
-        assertThat(volume.list()).hasSize(3);
+        assertThat(volume.list()).hasSize(4);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.earshot.log.data.LogBatch;
 import dev.earshot.log.data.SyncPoint;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
@@ -53,7 +54,7 @@ class FrozenStoreTest {
             assertThat(store.marks().of(8)).isEqualTo(new SyncPoint(8, 9, 10));
             assertThat(store.marks().has(new SyncPoint(42, 43, end))).isTrue();
             assertThat(store.marks().has(new SyncPoint(42, 43, end + 1))).isFalse();
-            assertThat(store.marks().isCopy()).isTrue();
+            assertThat(store.isCopy()).isTrue();
         }
     }
 
@@ -79,8 +80,8 @@ class FrozenStoreTest {
         SimulatedVolume volume = new SimulatedVolume(1);
         Identity identity = unpack("format-1.zip", volume);
 
-        try (DiskStore store =
-                DiskStore.open(volume, "p0", identity, true, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
+        try (DiskStore store = DiskStore.open(
+                volume, "p0", identity, true, Founding.NEVER, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
             assertThat(StoreManifest.read(volume).format()).isEqualTo(2);
             assertThat(store.recover("idle")).containsExactly(Samples.FOUNDED);
         }

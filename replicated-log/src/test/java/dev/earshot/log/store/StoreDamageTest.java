@@ -176,8 +176,10 @@ class StoreDamageTest {
         }
         open().close();
 
-        assertThat(volume.list()).hasSize(5);
-        for (String name : volume.list()) {
+        List<String> files =
+                volume.list().stream().filter(StoreInspection::isOfStore).toList();
+        assertThat(files).hasSize(5);
+        for (String name : files) {
             byte[] bytes = read(name);
             delete(name);
             if (name.startsWith("snapshot")) {

@@ -92,7 +92,7 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Makes it part of an experiment.
+     * Makes it part of an experiment, which founds its group by itself.
      *
      * @hidden
      */
@@ -109,11 +109,12 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Whether the caller vouches that this process has never run. Then it does not wait until all others have accepted
-     * it. If it has run, it may vote twice.
+     * Whether this start founds the group. Each member needs it once, and waits until all have started with it. It is
+     * refused if the member has a journal. Without it, an empty folder counts as a lost one. A member without a journal,
+     * or with a {@code MemoryDisk}, does not need it.
      */
-    public MemberBuilder<I, O, P> firstStart(boolean vouched) {
-        first = vouched;
+    public MemberBuilder<I, O, P> firstStart(boolean founds) {
+        first = founds;
         return this;
     }
 

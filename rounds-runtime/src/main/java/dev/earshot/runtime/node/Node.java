@@ -8,9 +8,11 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.journal.WatchedDisk;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.ClientPort;
@@ -90,11 +92,12 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
                 .or(() -> config.journal().map(folder -> new FileDisk(folder.resolve(name))))
                 .map(WatchedDisk::new);
         disk.ifPresent(it -> held.push(it::close));
+        boolean isOwnStorage = disk.isEmpty() || settings.disk instanceof MemoryDisk || settings.probe != null;
         this.machine = new NodeMachine<>(
                 blueprint,
                 new NodeSettings(
                         self,
-                        settings.first,
+                        Founding.of(settings.first, isOwnStorage),
                         policy,
                         config.mostInstances(),
                         config.results(),
@@ -221,7 +224,15 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
     @Override
     public void release(Throwable failure) {
         subscribers.end(failure);
-        held.forEach(Runnable::run);
+        try {
+            if (failure == null) {
+                machine.stop();
+            }
+        } catch (RefusedException e) {
+            MemberLog.warn("p" + self + " cannot close its journal", e);
+        } finally {
+            held.forEach(Runnable::run);
+        }
     }
 
     @Override

@@ -14,6 +14,9 @@ import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sideline.Sidelining;
+import dev.earshot.runtime.storage.FolderMarks;
+import dev.earshot.runtime.storage.Founding;
+import dev.earshot.runtime.wire.AdmissionState;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
@@ -29,10 +32,10 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.PrintedLines;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -57,6 +60,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private static final long HEARTBEAT = 250_000_000;
 
     private static final int BEATS_PER_HELLO = 4;
+
+    /** After so many heartbeats, a member has usually met the peers that are up. */
+    private static final int BEATS_TO_MEET = 12;
 
     private final int self;
     private final int groupCount;
@@ -125,15 +131,18 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.identity = journal.map(JournalFile::identity).orElse(blueprint.wire.own());
         byte[] note = journal.map(JournalFile::note).orElse(new byte[0]);
         this.isNew = note.length == 0;
-        if (!isNew && settings.first()) {
-            throw new RefusedException(
-                    "p" + self + " has run before: its journal is " + disk + "; start it without --first-start");
+        if (!isNew && settings.founding() == Founding.DECLARED) {
+            throw new RefusedException("p" + self + " has run before: its journal is " + disk
+                    + "; start it without --first-start or firstStart(true)");
         }
-        this.marks = Optional.ofNullable(disk).flatMap(it -> it.folder().map(at -> new FolderMarks(it, at, now)));
+        this.marks = Optional.ofNullable(disk)
+                .flatMap(it -> it.folder().map(folder -> new FolderMarks(folder, it::perform, this::position)));
+        long mark = isNew ? 0 : AdmissionState.read(note).mark();
         this.standing = new JournalStanding(
                 blueprint.protocol.spec().claimsMajority(),
                 context.believesOneTeller(),
-                marks.map(FolderMarks::found).orElse(Set.of()));
+                doubtAtStart(settings.founding(), mark),
+                mark);
         this.links = new PeerAdmission(
                 n,
                 self,
@@ -144,7 +153,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                         .map(bar -> InstanceBar.read(new ByteReader(bar), blueprint.groups))
                         .orElse(null),
                 position(),
-                settings.first(),
                 standing,
                 random,
                 notices::complain);
@@ -185,6 +193,22 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private Doubt doubtAtStart(Founding founding, long mark) {
+        if (isNew) {
+            return founding == Founding.NEVER ? Doubt.EMPTY : Doubt.NEW;
+        }
+        try {
+            return (marks.isPresent() ? marks.get().isCopy(mark) : mark != 0) ? Doubt.COPIED : Doubt.NONE;
+        } catch (IOException e) {
+            throw unusableFolder(e);
+        }
+    }
+
+    private RefusedException unusableFolder(IOException e) {
+        return new RefusedException("the folder of the journal " + disk + " cannot be used: " + e.getMessage()
+                + "; restart the process when the disk works and has room");
+    }
+
     /** A copied journal is resumed, but the groups stand still until it is confirmed. */
     private boolean isUnconfirmed() {
         return links.doubt() == Doubt.COPIED;
@@ -213,6 +237,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** Whether it has no journal of an earlier start. */
     public boolean isNew() {
         return isNew;
+    }
+
+    /** Whether it has a journal, or has begun one. */
+    public boolean isAdmitted() {
+        return links.isAdmitted();
     }
 
     /** Resumes the instances of the journal. Call this once, and then run a turn. */
@@ -329,7 +358,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     public long finish() {
 
         readFrames();
-        consent.ask();
+        consent.ask(context.n() == 1 || beats > BEATS_TO_MEET);
         inbox.admitGroups();
         groups.suspect(contacts.suspected(now));
         long next = runGroups();
@@ -391,23 +420,44 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private void sync(boolean somethingLeaves) {
         if (journal.isEmpty()) {
             var unused = links.toKeep();
+        } else if (mayMark() && marks.orElseThrow().isDue(now)) {
+            keepWithNewMark();
         } else if (links.needsSync() || (somethingLeaves && !isSynced())) {
-            marks.filter(it -> it.isDue(now) && !isUnconfirmed())
-                    .ifPresentOrElse(it -> it.replace(now, position(), this::keepWithMark), this::keep);
+            keep(false);
         }
     }
 
-    private void keepWithMark(long mark) {
-        standing.marked(mark);
-        keep();
+    /** A new mark would make a copy pass for the original. */
+    private boolean mayMark() {
+        return marks.isPresent() && links.doubt() == Doubt.NONE;
     }
 
-    private void keep() {
+    /** Call this last at an orderly stop, so that each earlier copy of the folder is noticed. */
+    public void stop() {
+        if (mayMark() && marks.orElseThrow().isStale()) {
+            keepWithNewMark();
+        }
+    }
+
+    private void keepWithNewMark() {
+        try {
+            marks.orElseThrow().replace(mark -> {
+                standing.marked(mark);
+                keep(true);
+            });
+        } catch (IOException e) {
+            throw unusableFolder(e);
+        }
+    }
+
+    private void keep(boolean hasNewMark) {
         JournalFile<P> file = journal.orElseThrow();
         if (file.position() == 0) {
             links.barToKeep(groupCount).ifPresent(file::bar);
         }
-        links.toKeep().ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
+        links.toKeep()
+                .or(() -> hasNewMark ? Optional.of(links.state()) : Optional.empty())
+                .ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
         long before = ports.now();
         file.keep();
         links.synced(file.position());

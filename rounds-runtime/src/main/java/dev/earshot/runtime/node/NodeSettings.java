@@ -2,6 +2,7 @@ package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.specs.api.Internal;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.NullMarked;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of one start of a member.
  *
  * @param self the index of the process
- * @param first whether the operator vouches that the process has never run
+ * @param founding whether it may found its group
  * @param mostInstances it takes no proposal while this many instances are undecided
  * @param results it remembers the results of this many ended instances, or {@link ResultStore#ALL}
  * @param intakeBytes it drops a frame if more than this many bytes would wait for a turn
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record NodeSettings(
         int self,
-        boolean first,
+        Founding founding,
         RoundPolicy policy,
         int mostInstances,
         int results,
@@ -43,16 +44,22 @@ public record NodeSettings(
         return results == ResultStore.ALL && !hasJournal ? WITHOUT_JOURNAL : results;
     }
 
+    /** The same with another answer to whether it may found its group. */
+    public NodeSettings with(Founding other) {
+        return new NodeSettings(
+                self, other, policy, mostInstances, results, intakeBytes, fileBytes, joining, sharesInputs);
+    }
+
     /** For a member that keeps its inputs to itself. */
     public NodeSettings(
             int self,
-            boolean first,
+            Founding founding,
             RoundPolicy policy,
             int mostInstances,
             int results,
             int intakeBytes,
             int fileBytes,
             @Nullable LongFunction<?> joining) {
-        this(self, first, policy, mostInstances, results, intakeBytes, fileBytes, joining, false);
+        this(self, founding, policy, mostInstances, results, intakeBytes, fileBytes, joining, false);
     }
 }

@@ -2,25 +2,24 @@ package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.storage.OperatorAnswer;
 import dev.earshot.runtime.storage.StorageVolume;
 import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.engine.plumbing.ShellWords;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks the operator about a journal that is in doubt. The answer is an empty file in the member's folder. It counts only
- * if it appears while the member runs: an earlier one may be left over from another doubt, or come from a backup.
- */
+/** Asks the operator about a journal that is in doubt, and looks for the {@link OperatorAnswer}. */
 @NullMarked
 final class OperatorConsent {
-    private static final String LOSS = ".accept-loss";
-    private static final String MOVE = ".moved";
+    private static final String ABOUT_EMPTY_FOLDER =
+            "has no journal, and waits for a member that knows its group; if the group has run, bring its journals back;"
+                    + " if it is new, start each member once with --first-start, or firstStart(true) in Java";
 
     private final PeerAdmission links;
     private final Protocol<?> protocol;
@@ -47,12 +46,15 @@ final class OperatorConsent {
         this.disk = disk;
         this.folder = disk == null ? Optional.empty() : disk.folder();
         this.notices = notices;
-        take(LOSS);
-        take(MOVE);
+        Stream.of(OperatorAnswer.values()).forEach(this::take);
     }
 
-    /** Looks for the answer, and says what the member waits for if that has changed. */
-    void ask() {
+    /**
+     * Looks for the answer, and says what the member waits for if that has changed.
+     *
+     * @param hasHeardEnough whether the peers that are up have had the time to answer
+     */
+    void ask(boolean hasHeardEnough) {
         Doubt doubt = links.doubt();
         if (doubt == Doubt.NONE && !said.isEmpty()) {
             notices.say("no longer waits: its journal is accepted");
@@ -61,12 +63,16 @@ final class OperatorConsent {
         if (doubt == Doubt.NONE || doubt == Doubt.NEW || isAnswered) {
             return;
         }
-        if (doubt == Doubt.LOST ? disk == null || disk.acceptsLoss() || take(LOSS) : take(MOVE)) {
+        if (isAnswerGiven(doubt)) {
             isAnswered = true;
             links.vouch();
             return;
         }
-        String question = doubt == Doubt.LOST ? aboutLoss() : aboutCopy();
+        String question = switch (doubt) {
+            case EMPTY -> hasHeardEnough ? ABOUT_EMPTY_FOLDER : "";
+            case LOST -> aboutLoss();
+            default -> aboutCopy();
+        };
         if (!question.equals(said) && !question.isEmpty()) {
             notices.warn(question);
         }
@@ -78,14 +84,16 @@ final class OperatorConsent {
         return links.doubt() == Doubt.NONE || isAnswered ? "" : said;
     }
 
-    /** Deletes the answer, and returns whether it was there. */
-    private boolean take(String answer) {
+    private boolean isAnswerGiven(Doubt doubt) {
+        if (doubt == Doubt.LOST) {
+            return disk == null || disk.acceptsLoss() || take(OperatorAnswer.LOSS);
+        }
+        return doubt == Doubt.COPIED && take(OperatorAnswer.MOVE);
+    }
+
+    private boolean take(OperatorAnswer answer) {
         try {
-            boolean isThere = folder.isPresent() && folder.get().list().contains(answer);
-            if (isThere) {
-                folder.get().delete(answer);
-            }
-            return isThere;
+            return folder.isPresent() && answer.takeFrom(folder.get());
         } catch (IOException e) {
             throw new RefusedException("the folder of the journal " + disk + " cannot be used: " + e.getMessage());
         }
@@ -99,8 +107,9 @@ final class OperatorConsent {
                         ? Optional.empty()
                         : Optional.of(protocol.name() + " does not accept a result from a single peer, so this member"
                                 + " gets none of its results back"))
-                .map(why -> "has lost its journal, and waits for its operator: " + why + "; accept the loss"
-                        + (folder.isPresent() ? " with: " + command(LOSS) : " by acceptsLoss() of its Disk"))
+                .map(why -> "has lost its journal, and waits for its operator: " + why + "; "
+                        + folder.map(OperatorAnswer.LOSS::request)
+                                .orElse("accept the loss by acceptsLoss() of its Disk"))
                 .orElse("");
     }
 
@@ -109,7 +118,7 @@ final class OperatorConsent {
                 .map(why -> "its operator: " + why + ", so the others cannot tell whether the copy is the latest")
                 .orElse("all others to check that the copy is the latest");
         return "runs on a copy of its folder, and waits for " + waits
-                + "; if it has not run since the copy was made, confirm that with: " + command(MOVE);
+                + folder.map(it -> "; " + OperatorAnswer.MOVE.request(it)).orElse("");
     }
 
     /** Why the peers cannot resolve the doubt; empty as long as they may. */
@@ -121,9 +130,5 @@ final class OperatorConsent {
             return Optional.of(protocol.name() + " does not claim decidesByMajority()");
         }
         return others.stream().findFirst().map(peer -> "the journal of " + peer + " is lost or copied too");
-    }
-
-    private String command(String answer) {
-        return "touch " + ShellWords.forPosix(folder.orElseThrow() + "/" + answer);
     }
 }

@@ -7,7 +7,7 @@
  * <pre>{@code
  * GroupConfig group = GroupConfig.read(file);
  * try (Member<String, String> member =
- *         Member.of(LastVoting<String>::new).values(String.class).join(group, "p0")) {
+ *         Member.of(LastVoting<String>::new).values(String.class).firstStart(true).join(group, "p0")) {
  *     String decided = member.propose(1, "a").toCompletableFuture().join();
  *     System.out.println(decided);
  * }

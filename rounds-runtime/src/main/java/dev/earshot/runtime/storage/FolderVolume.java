@@ -15,6 +15,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class FolderVolume implements StorageVolume {
     /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    private static final long MIXER = 0x9E3779B97F4A7C15L;
 
     private final Path folder;
     private final boolean writes;
@@ -66,7 +69,7 @@ final class FolderVolume implements StorageVolume {
             }
             long hash = 0;
             for (Path each : List.of(folder, anchor, link)) {
-                hash = (hash + (Long) Files.getAttribute(each, "unix:ino")) * 0x9E3779B97F4A7C15L;
+                hash = (hash + (Long) Files.getAttribute(each, "unix:ino")) * MIXER;
             }
             return hash;
         } catch (IOException | UnsupportedOperationException e) {
@@ -76,9 +79,27 @@ final class FolderVolume implements StorageVolume {
 
     @Override
     public long changedAt(String name) throws IOException {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("unix")
+        return revealsCopies()
                 ? ((FileTime) Files.getAttribute(folder.resolve(name), "unix:ctime")).to(TimeUnit.NANOSECONDS)
                 : 0;
+    }
+
+    @Override
+    public long birthStamp(String name) throws IOException {
+        // Without a time of birth, the JDK gives the time of modification. A new file cannot show that, but its folder
+        // can.
+        BasicFileAttributes sample = Files.readAttributes(folder, BasicFileAttributes.class);
+        BasicFileAttributes file = Files.readAttributes(folder.resolve(name), BasicFileAttributes.class);
+        long born = file.creationTime().to(TimeUnit.NANOSECONDS);
+        return born <= 0 || sample.creationTime().equals(sample.lastModifiedTime())
+                ? 0
+                : (((born * MIXER) + file.lastModifiedTime().to(TimeUnit.NANOSECONDS)) * MIXER) + file.size();
+    }
+
+    /** Windows has a time of birth, but its tools copy that too. */
+    @Override
+    public boolean revealsCopies() {
+        return folder.getFileSystem().supportedFileAttributeViews().contains("unix");
     }
 
     /** A parent may be shared with the members of other users, so it gets the usual rights. */

@@ -31,6 +31,19 @@ public interface StorageVolume extends Closeable {
         return 0;
     }
 
+    /**
+     * A hash of the file's time of birth, time of modification and size; 0 if the birth is unknown. No copy can keep it,
+     * but another owner, other rights and a further hard link do.
+     */
+    default long birthStamp(String name) throws IOException {
+        return 0;
+    }
+
+    /** Whether its files have inodes or times by which a copy differs from them. */
+    default boolean revealsCopies() {
+        return true;
+    }
+
     /** The names of the files, sorted; none if the folder is missing. It needs no lock. */
     List<String> list() throws IOException;
 

@@ -8,6 +8,7 @@ import akka.actor.typed.ExtensionId;
 import dev.earshot.runtime.core.RefusedException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -22,6 +23,7 @@ final class MemberActorRegistry implements Extension {
 
     private final Map<String, ActorRef<?>> holders = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<?>> closing = new ConcurrentHashMap<>();
+    private final Set<String> admitted = ConcurrentHashMap.newKeySet();
     private final Map<String, DecisionStreams<?>> streams = new ConcurrentHashMap<>();
 
     /**
@@ -41,6 +43,15 @@ final class MemberActorRegistry implements Extension {
     @SuppressWarnings("unchecked")
     <O> DecisionStreams<O> takeStreams(MemberSetup<?> process, DecisionStreams<O> fresh) {
         return (DecisionStreams<O>) Objects.requireNonNullElse(streams.remove(process.name()), fresh);
+    }
+
+    /** Whether the process has been admitted in this system. Its first start is then over. */
+    boolean wasAdmitted(MemberSetup<?> process) {
+        return admitted.contains(process.name());
+    }
+
+    void admitted(MemberSetup<?> process) {
+        admitted.add(process.name());
     }
 
     void leaveStreams(MemberSetup<?> process, DecisionStreams<?> open) {

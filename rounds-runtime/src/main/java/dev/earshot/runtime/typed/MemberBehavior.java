@@ -140,6 +140,7 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     private @Nullable RoundPolicy policy;
     private @Nullable LongFunction<? extends I> joining;
     private boolean sharesProposals;
+    private @Nullable Boolean isFirstStart;
     private @Nullable ReadQuorum readQuorum;
     private @Nullable Supplier<? extends Disk> disk;
     private @Nullable Probe<P> probe;
@@ -206,6 +207,19 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Whether this run of the application founds the group, in place of {@code earshot.member.first-start}. Each member
+     * needs it once, and waits until all have started with it. It is refused if the member has a journal from an earlier
+     * actor system, so a supervisor may restart the actor. Without it, an empty folder counts as a lost one. A member
+     * without a journal, or with a {@code MemoryDisk}, does not need it.
+     *
+     * @since 0.11.0
+     */
+    public MemberBehavior<I, O, P> firstStart(boolean founds) {
+        isFirstStart = founds;
+        return this;
+    }
+
+    /**
      * Lets a test observe its rounds and inject faults.
      *
      * @hidden
@@ -236,7 +250,18 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
                     "there is no process " + process + " in a group of " + n + "; they are numbered from 0 to n - 1");
         }
         MemberSetup<P> setup = new MemberSetup<>(
-                group, n, process, protocol, values, policy, joining, sharesProposals, readQuorum, disk, probe);
+                group,
+                n,
+                process,
+                protocol,
+                values,
+                policy,
+                joining,
+                sharesProposals,
+                readQuorum,
+                disk,
+                isFirstStart,
+                probe);
         setup.checkTypes(disk != null);
         return Behaviors.setup(context -> {
             try {

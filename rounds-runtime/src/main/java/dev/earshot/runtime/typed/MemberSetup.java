@@ -17,10 +17,10 @@ import dev.earshot.runtime.node.Probe;
 import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.text.UnknownFormException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +42,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         boolean sharesInputs,
         @Nullable ReadQuorum readQuorum,
         @Nullable Supplier<? extends Disk> disk,
+        @Nullable Boolean isFirstStart,
         @Nullable Probe<P> probe) {
     private static final int LARGEST = 1 << 24;
 
@@ -59,13 +60,16 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
         }
     }
 
-    /** No start is vouched for as the first: a supervisor would repeat that, and the process could vote twice. */
+    boolean isFirstStart(Config config) {
+        return isFirstStart != null ? isFirstStart : config.getBoolean("first-start");
+    }
+
     NodeSettings settings(Config config) {
         RoundPolicy rounds = policy != null ? policy : configuredPolicy(config);
         ProcessContext.check(protocol, n, rounds);
         return new NodeSettings(
                 self,
-                false,
+                Founding.NEVER,
                 rounds,
                 count(config, "most-instances"),
                 config.getString("results").equals("all") ? ResultStore.ALL : count(config, "results"),
@@ -100,19 +104,7 @@ record MemberSetup<P extends RoundProcess<?, ?>>(
             return null;
         }
         checkTypes(true);
-        return new FileDisk(folderOfGroup(folder).resolve("p" + self));
-    }
-
-    /** With a relative path, a start in another directory would find no journals, and the group would forget all. */
-    private Path folderOfGroup(String setting) {
-        Path folder = Path.of(setting, group);
-        if (!folder.isAbsolute() && !Files.isDirectory(folder)) {
-            throw new RefusedException(name() + " finds no journals in " + folder.toAbsolutePath()
-                    + ", and makes none in a folder that depends on the working directory; set earshot.member.journal"
-                    + " to an absolute path: that of its journals if it has run before, or else one such as"
-                    + " \"/var/lib/earshot\"; in a test, use disk(MemoryDisk::new)");
-        }
-        return folder;
+        return new FileDisk(Path.of(folder, group, "p" + self));
     }
 
     /** The nodes to which members announce themselves. */

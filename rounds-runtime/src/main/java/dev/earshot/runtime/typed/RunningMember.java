@@ -16,6 +16,7 @@ import com.typesafe.config.Config;
 import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.journal.WatchedDisk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.GroupDefinition;
@@ -24,6 +25,7 @@ import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.node.ResultBacklog;
 import dev.earshot.runtime.node.Unanswered;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.typed.MemberBehavior.Command;
 import dev.earshot.runtime.typed.MemberBehavior.Forget;
 import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
@@ -120,8 +122,12 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         this.processes = system.registerExtension(MemberActorRegistry.ID);
         this.predecessor = processes.claim(setup, context.getSelf());
         this.waker = new MemberWaker<>(context);
+        Founding founding;
         try {
             Disk given = setup.newDisk(config);
+            founding = Founding.of(
+                    setup.isFirstStart(config) && !processes.wasAdmitted(setup),
+                    given == null || given instanceof MemoryDisk || setup.probe() != null);
             this.watched = given == null ? null : new WatchedDisk(given);
             this.disk = watched == null ? null : new WriteBehindDisk(watched);
             this.shutdownTask = CoordinatedShutdown.get(system)
@@ -136,7 +142,7 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
             throw e;
         }
         this.streams = processes.takeStreams(setup, fresh);
-        this.opened = predecessor.thenApplyAsync(any -> open(settings), blocking);
+        this.opened = predecessor.thenApplyAsync(any -> open(settings.with(founding)), blocking);
         this.discovery = new MemberDiscovery(context, setup, nodes, this::arrived);
         this.io = wakeAfter(opened);
         // the phase may be over, and then the task never runs
@@ -335,12 +341,16 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
     private Behavior<Command<I, O>> onSignal(Signal signal) {
         if (!released && (signal instanceof PostStop || signal instanceof PreRestart)) {
             released = true;
+            if (started && opened.join().machine().isAdmitted()) {
+                processes.admitted(setup);
+            }
+            boolean isOrderly = started && cause == null;
             RuntimeException reason = cancelled();
             if (streams.interrupt(reason, signal instanceof PreRestart)) {
                 processes.leaveStreams(setup, streams);
             }
             processes.release(setup, hasRun || cause == null ? closed : closed.thenRunAsync(() -> {}, PAUSE));
-            var unused = io.whenCompleteAsync((done, failure) -> closeDisk(), blocking);
+            var unused = io.whenCompleteAsync((done, failure) -> closeDisk(isOrderly && failure == null), blocking);
             waker.close();
             unanswered.forEach(request -> MemberMailbox.fail(request.command, reason));
             if (signal instanceof PreRestart) {
@@ -350,10 +360,10 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements NodePor
         return Behaviors.same();
     }
 
-    private void closeDisk() {
-        try {
-            if (disk != null) {
-                disk.close();
+    private void closeDisk(boolean isOrderly) {
+        try (disk) {
+            if (isOrderly) {
+                opened.join().machine().stop();
             }
         } catch (RuntimeException e) {
             MemberLog.warn(setup.name() + " cannot close its journal", e);

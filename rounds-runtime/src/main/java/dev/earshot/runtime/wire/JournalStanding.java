@@ -1,7 +1,6 @@
 package dev.earshot.runtime.wire;
 
 import dev.earshot.specs.api.Internal;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,17 +23,18 @@ public final class JournalStanding {
      */
     public enum Doubt {
         NONE,
-        /** There is no journal, and no peer has known an earlier one so far. */
+        /** The member founds its group, and no peer has known an earlier journal so far. */
         NEW,
+        /** It has no journal and is no founder, and no peer has known the group so far. */
+        EMPTY,
         LOST,
         COPIED
     }
 
     private final boolean decidesByMajority;
     private final boolean learnsResults;
-    private final Set<Long> marks;
     private long mark;
-    private Doubt doubt = Doubt.NONE;
+    private Doubt doubt;
     private boolean isVouchedFor;
 
     /**
@@ -42,29 +42,26 @@ public final class JournalStanding {
      *
      * @param decidesByMajority whether each decision involves some peer
      * @param learnsResults whether a peer may tell the member a result
-     * @param marks the numbers of those that its folder has
+     * @param doubt what its folder shows
+     * @param mark the one that its journal names; 0 if it names none
      */
-    public JournalStanding(boolean decidesByMajority, boolean learnsResults, Set<Long> marks) {
+    public JournalStanding(boolean decidesByMajority, boolean learnsResults, Doubt doubt, long mark) {
         this.learnsResults = learnsResults;
         this.decidesByMajority = decidesByMajority;
-        this.marks = marks;
-    }
-
-    /** The journal names this mark; 0 if it names none. */
-    void stored(long named) {
-        mark = named;
-        if (named != 0 && !marks.contains(named)) {
-            doubt = Doubt.COPIED;
-        }
-    }
-
-    void missing() {
-        doubt = Doubt.NEW;
+        this.doubt = doubt;
+        this.mark = mark;
     }
 
     /** A peer has known an earlier journal of this member. */
     void remembered() {
-        if (doubt == Doubt.NEW) {
+        if (doubt == Doubt.NEW || doubt == Doubt.EMPTY) {
+            doubt = Doubt.LOST;
+        }
+    }
+
+    /** A peer has a journal that is not in doubt, so the group has been founded. */
+    void groupExists() {
+        if (doubt == Doubt.EMPTY) {
             doubt = Doubt.LOST;
         }
     }
@@ -82,7 +79,7 @@ public final class JournalStanding {
      */
     boolean resolve(boolean haveAllAnswered, boolean arePeersSure) {
         boolean isResolved = switch (doubt) {
-            case NONE -> false;
+            case NONE, EMPTY -> false;
             case NEW -> haveAllAnswered;
             case LOST -> haveAllAnswered && (isVouchedFor || (learnsResults && canPeersResolve(arePeersSure)));
             case COPIED -> isVouchedFor || (haveAllAnswered && canPeersResolve(arePeersSure));

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * other member. When it meets a new one, it retires the old one for good, and names the instances that it has heard of.
  * A new incarnation is admitted when <em>all</em> others have named theirs, since any of them may have counted a vote
  * of the old one. It takes part in none of those. It first asks for their {@linkplain BarCollector exact
- * numbers}. {@link JournalStanding} says when the operator must agree too.
+ * numbers}. {@link JournalStanding} says when the operator must agree too. A founder also waits for all others,
+ * since only they can show that it has run before.
  *
  * <p><b>Who went back.</b> A member also stores a mark of each other one's journal, and listens only to the
  * start that the mark names. It shows the mark in its hellos. A member that has started again confirms that its journal
@@ -104,7 +105,6 @@ public final class PeerAdmission {
      * @param kept what {@link #state} gave last; empty for a new incarnation
      * @param keptBar what {@link #barToKeep} gave; null if it gave nothing
      * @param position at which its journal was opened
-     * @param first whether the operator says that this process has never run; then it waits for nobody
      * @param random an unpredictable source of randomness
      */
     public PeerAdmission(
@@ -114,7 +114,6 @@ public final class PeerAdmission {
             byte[] kept,
             @Nullable InstanceBar keptBar,
             long position,
-            boolean first,
             JournalStanding standing,
             RandomGenerator random,
             Consumer<String> notices) {
@@ -151,12 +150,11 @@ public final class PeerAdmission {
         }
         this.collector = new BarCollector(incarnation, bar);
         this.wentBack = old == null ? "" : old.wentBack();
-        this.admitted = old != null || first || n == 1;
+        this.admitted = old != null;
         this.unkept = true;
         if (!admitted) {
-            standing.missing();
-        } else if (old != null) {
-            standing.stored(old.mark());
+            // the founder of a group of one waits for nobody
+            admitIfComplete();
         }
     }
 
@@ -309,9 +307,7 @@ public final class PeerAdmission {
 
         link.isSure |= !trailer.isInDoubt();
         link.isInDoubt = !link.isSure;
-        if (hello.accepted() == incarnation && trailer.remembers()) {
-            standing.remembered();
-        }
+        learnOfGroup(link, hello.accepted() == incarnation && trailer.remembers());
         link.helloDue |= !link.taken.matches(hello.offered());
         link.taken = hello.offered();
         link.version = trailer.version();
@@ -322,6 +318,18 @@ public final class PeerAdmission {
             accepted(from, trailer.demanded());
         }
         return true;
+    }
+
+    private void learnOfGroup(Link from, boolean isRemembered) {
+        JournalStanding.Doubt before = doubt();
+        if (isRemembered) {
+            standing.remembered();
+        } else if (from.isSure) {
+            standing.groupExists();
+        }
+        if (doubt() != before) {
+            Stream.of(links).forEach(link -> link.helloDue = true);
+        }
     }
 
     /** A member that has run before only complains, since the others may need it. */
@@ -361,7 +369,7 @@ public final class PeerAdmission {
                 : Optional.of("the journal of p" + self + " went back: " + wentBack
                         + "; it is an older copy, or its disk has lost writes, so p" + self
                         + " could vote twice; start p" + self + " with its latest journal, or else move this one away"
-                        + " and start without --first-start: p" + self + " then joins as a new process");
+                        + " and start again: p" + self + " then joins as a new process");
     }
 
     /** Whether the hello is of the start that this member listens to. A confirmation of the mark makes it so. */
@@ -453,7 +461,7 @@ public final class PeerAdmission {
     private RefusedException replaced(int witness) {
         return new RefusedException(
                 "p" + witness + " has known p" + self + " with another journal, so this one may lack what p" + self
-                        + " has promised; move it away and start without --first-start: p" + self
+                        + " has promised; move it away and start again: p" + self
                         + " then joins as a new process");
     }
 
@@ -534,7 +542,9 @@ public final class PeerAdmission {
     }
 
     private Frame frame(Link link, Token shown, long accepted, long floor) {
-        Frame.Hello hello = new Frame.Hello(link.given, identity.text(), incarnation, accepted, floor);
+        // a group is founded by all of its members, so one that is no founder accepts nobody until the group exists
+        long acknowledged = doubt() == JournalStanding.Doubt.EMPTY ? 0 : accepted;
+        Frame.Hello hello = new Frame.Hello(link.given, identity.text(), incarnation, acknowledged, floor);
 
         return new Frame(
                 self,

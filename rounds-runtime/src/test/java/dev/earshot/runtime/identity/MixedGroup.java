@@ -10,6 +10,7 @@ import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
@@ -146,7 +147,14 @@ final class MixedGroup {
         Member member = members.get(p);
         member.build = build;
         NodeSettings settings = new NodeSettings(
-                p, false, RoundPolicy.timeout(Duration.ofMillis(30)), 4096, 4096, NodeSettings.INTAKE, 1 << 16, null);
+                p,
+                Founding.IF_EMPTY,
+                RoundPolicy.timeout(Duration.ofMillis(30)),
+                4096,
+                4096,
+                NodeSettings.INTAKE,
+                1 << 16,
+                null);
         member.machine = new NodeMachine<>(
                 build.blueprint(), settings, new LossAcceptingDisk(member.disk), random.split(), member, null);
         Map<Long, Object> before = Map.copyOf(member.told);

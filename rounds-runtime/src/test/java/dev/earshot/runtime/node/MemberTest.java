@@ -37,8 +37,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
@@ -73,6 +75,7 @@ class MemberTest {
     private GroupConfig group;
     private final Map<Integer, Member<String, String>> members = new TreeMap<>();
     private final Map<Integer, Consumer<byte[]>> ears = new ConcurrentHashMap<>();
+    private final Set<Integer> hasRun = new HashSet<>();
     private final AtomicLong frames = new AtomicLong();
     private final List<String> notices = new CopyOnWriteArrayList<>();
 
@@ -116,11 +119,18 @@ class MemberTest {
     }
 
     private void start(int p, MemberBuilder<String, String, ?> builder) {
-        members.put(p, builder.join(group, "p" + p));
+        members.put(p, builder.firstStart(!hasRun.contains(p)).join(group, "p" + p));
+    }
+
+    private void foundAndStop(int n) {
+        start(IntStream.range(0, n).toArray());
+        members.keySet().forEach(p -> until(p, MemberStatus::isReady));
+        stopAll();
     }
 
     private void stop(int p) {
         members.remove(p).close();
+        hasRun.add(p);
     }
 
     @AfterEach
@@ -427,7 +437,8 @@ class MemberTest {
 
         assertThatThrownBy(() -> start(1, builder(1).disk(new FileDisk(folder.resolve("journal/p0")))))
                 .hasMessageContainingAll("belongs to p0 of 'local'", "not to p1 of 'local'");
-        assertThatThrownBy(() -> start(1, builder(1).firstStart(true))).hasMessageStartingWith("p1 has run before");
+        assertThatThrownBy(() -> builder(1).firstStart(true).join(group, "p1"))
+                .hasMessageStartingWith("p1 has run before");
     }
 
     @Test
@@ -456,13 +467,14 @@ class MemberTest {
     void on_a_cluster_the_certificate_of_p2_does_not_speak_for_p1_and_the_rest_decide() throws Exception {
         file("tls {}");
         group.makeTestCertificates();
+        foundAndStop(3);
         ClusterCarrier own = new ClusterCarrier(group, "p2", group.tls("p2", false, notice -> {}));
         ActorSystem<Void> system = own.system(Behaviors.empty(), ConfigFactory.load());
         AtomicInteger overheard = new AtomicInteger();
         try (ClusterCarrier impostor = new ClusterCarrier(group, "p1", group.tls("p2", false, notice -> {}))) {
             impostor.open(frame -> overheard.incrementAndGet(), failure -> {});
-            start(0, onCluster().firstStart(true));
-            start(2, onCluster().firstStart(true).carrier(own));
+            start(0, onCluster());
+            start(2, onCluster().carrier(own));
             ByteWriter forged = new ByteWriter();
             Wire.writeHeader(1, new Token(1, 2), new SenderJournalPosition(1, 0), forged);
             new Wire("local", 3, 1, Protocol.of(ToyLastVoting<String>::new), String.class, false)
@@ -491,7 +503,8 @@ class MemberTest {
     @Test
     void two_stragglers_do_not_keep_each_other_in_what_the_majority_has_forgotten() throws Exception {
         file(5, "results = 64");
-        IntStream.range(0, 3).forEach(p -> start(p, builder(p).firstStart(true)));
+        foundAndStop(5);
+        start(0, 1, 2);
         decide(1, "old");
         members.keySet().forEach(p -> until(p, it -> it.live() == 0));
         LongStream.rangeClosed(2, 1 + 64).forEach(instance -> decide(instance, "new"));

@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.LossAcceptingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.lockstep.Protocol;
@@ -79,8 +80,8 @@ final class ScriptedGroup {
     /** Starts the members, and runs no turn. */
     void open(int... processes) {
         for (int p : processes) {
-            NodeSettings settings =
-                    new NodeSettings(p, false, policy, mostInstances, results, 1 << 20, 1 << 15, joining, sharesInputs);
+            NodeSettings settings = new NodeSettings(
+                    p, Founding.IF_EMPTY, policy, mostInstances, results, 1 << 20, 1 << 15, joining, sharesInputs);
             NodeMachine<?> machine =
                     new NodeMachine<>(blueprint, settings, new LossAcceptingDisk(disks[p]), random, ports(p), null);
             machine.start();

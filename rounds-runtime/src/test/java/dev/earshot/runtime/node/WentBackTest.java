@@ -38,7 +38,7 @@ class WentBackTest {
         assertThat(group.refusals.get(0))
                 .matches("the journal of p0 went back: p1 has seen it at sync \\d+ in start 1, which it lacks; it is an"
                         + " older copy, or its disk has lost writes, so p0 could vote twice; start p0 with its latest"
-                        + " journal, or else move this one away and start without --first-start: p0 then joins as a new"
+                        + " journal, or else move this one away and start again: p0 then joins as a new"
                         + " process; this journal is in memory");
         assertThat(group.get(1).status().peers().get(0).silentMillis()).isEqualTo(-1);
     }

@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Timeout;
 class DecisionStreamsTest {
     private final ActorTestKit kit = Members.kit("earshot.member.results = 64");
     private final DoubtfulDisk disk = new DoubtfulDisk();
-    private final ActorRef<Command<String, String>> member =
-            kit.spawn(Behaviors.supervise(Members.voting().disk(() -> disk).create("votes", 1, 0))
-                    .onFailure(SupervisorStrategy.restart().withLoggingEnabled(false)));
+    private final ActorRef<Command<String, String>> member = kit.spawn(Behaviors.supervise(
+                    Members.voting().disk(() -> disk).firstStart(true).create("votes", 1, 0))
+            .onFailure(SupervisorStrategy.restart().withLoggingEnabled(false)));
 
     /** Can report a failure of a write that it has stored. */
     private static final class DoubtfulDisk implements Disk {
@@ -143,7 +143,7 @@ class DecisionStreamsTest {
     @Test
     void a_stream_delivers_the_instances_from_which_a_restart_without_the_journal_bars_its_member() {
         var own = new AtomicReference<DoubtfulDisk>();
-        var sharing = Members.voting().sharingProposals().disk(MemoryDisk::new);
+        var sharing = Members.voting().sharingProposals().disk(MemoryDisk::new).firstStart(true);
         var proposer = kit.spawn(sharing.create("three", 3, 0));
         kit.spawn(sharing.create("three", 3, 1));
         sharing.disk(() -> own.updateAndGet(old -> new DoubtfulDisk()));

@@ -131,8 +131,9 @@ class MemberBehaviorTest {
     }
 
     private ActorRef<Command<String, String>> alone(SupervisorStrategy strategy) {
-        var member = kit.spawn(Behaviors.supervise(voting().disk(() -> disk).create("votes", 1, 0))
-                .onFailure(strategy));
+        var member = kit.spawn(
+                Behaviors.supervise(voting().firstStart(true).disk(() -> disk).create("votes", 1, 0))
+                        .onFailure(strategy));
         assertThat(propose(kit, member, 1, "a").join()).isEqualTo("a");
         return member;
     }
@@ -143,7 +144,7 @@ class MemberBehaviorTest {
 
     @Test
     void members_agree_and_one_that_is_spawned_again_has_its_journal() {
-        var durable = voting().disk(() -> new FileDisk(folder));
+        var durable = voting().disk(() -> new FileDisk(folder)).firstStart(true);
         var members = three(durable);
         String decided = propose(kit, members.get(0), 1, "a").join();
         assertThat(propose(kit, members.get(2), 1, "c").join()).isEqualTo(decided);
@@ -228,7 +229,7 @@ class MemberBehaviorTest {
     @Tag("medium")
     @Test
     void no_frame_leaves_before_its_sync() {
-        var members = three(voting().disk(() -> disk).joining(any -> "joined"));
+        var members = three(voting().firstStart(true).disk(() -> disk).joining(any -> "joined"));
         propose(kit, members.get(0), 1, "a").join();
         disk.stall = new CompletableFuture<>();
 
@@ -264,10 +265,10 @@ class MemberBehaviorTest {
     void a_disk_that_hangs_in_a_sync_or_at_the_start_shows_in_the_status() {
         HangingDisk syncing = new HangingDisk();
         HangingDisk opening = new HangingDisk();
-        var member = three(voting().disk(() -> syncing)).get(0);
+        var member = three(voting().firstStart(true).disk(() -> syncing)).get(0);
         syncing.hang();
         opening.hang();
-        var starting = kit.spawn(voting().disk(() -> opening).create("other", 1, 0));
+        var starting = kit.spawn(voting().firstStart(true).disk(() -> opening).create("other", 1, 0));
         var open = propose(kit, member, 1, "a");
 
         try {
@@ -294,7 +295,7 @@ class MemberBehaviorTest {
         kit.stop(member);
         fails(open, CancellationException.class);
 
-        var again = propose(kit, spawn(voting().disk(() -> disk), 1, 0), 2, "other");
+        var again = propose(kit, spawn(voting().firstStart(true).disk(() -> disk), 1, 0), 2, "other");
         propose(kit, kit.spawn(voting().create("meanwhile", 1, 0)), 1, "a").join();
         disk.stall.complete(null);
 
@@ -333,7 +334,7 @@ class MemberBehaviorTest {
     @Test
     void a_start_that_fails_answers_the_proposals_of_the_supervisors_stash() {
         AtomicBoolean mounted = new AtomicBoolean(true);
-        var builder = voting().disk(() -> {
+        var builder = voting().firstStart(true).disk(() -> {
             if (!mounted.get()) {
                 throw new IllegalStateException("not mounted");
             }
@@ -377,7 +378,7 @@ class MemberBehaviorTest {
     @Test
     void a_member_starts_after_its_disk_supplier_has_thrown_a_checked_exception() {
         AtomicBoolean hasThrown = new AtomicBoolean();
-        var builder = voting().disk(() -> {
+        var builder = voting().firstStart(true).disk(() -> {
             if (!hasThrown.getAndSet(true)) {
                 throwUnchecked(new IOException("not mounted"));
             }

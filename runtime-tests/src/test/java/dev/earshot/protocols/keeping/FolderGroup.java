@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class FolderGroup<I, O> implements AutoCloseable {
     private static final int BATCH = 1000;
 
     final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
+    /** Who starts with {@code firstStart}: all, until they have been ready once. */
+    final Set<Integer> founders = new HashSet<>();
+
     final List<String> notices = new CopyOnWriteArrayList<>();
 
     private final Path folder;
@@ -45,6 +49,7 @@ final class FolderGroup<I, O> implements AutoCloseable {
         this.n = n;
         this.algorithm = algorithm;
         this.values = values;
+        IntStream.range(0, n).forEach(founders::add);
         configure("");
     }
 
@@ -64,7 +69,9 @@ final class FolderGroup<I, O> implements AutoCloseable {
     void start(int... processes) {
         for (int p : processes) {
             var builder = Member.of(algorithm).values(values).notices(notices::add);
-            members.put(p, builder.carrier(carrier(p)).join(config, "p" + p));
+            members.put(
+                    p,
+                    builder.carrier(carrier(p)).firstStart(founders.contains(p)).join(config, "p" + p));
         }
     }
 
@@ -111,6 +118,7 @@ final class FolderGroup<I, O> implements AutoCloseable {
     void awaitReady() {
         await(() -> members.values().stream()
                 .allMatch(it -> it.status().toCompletableFuture().join().isReady()));
+        founders.clear();
     }
 
     /** The first notice of the process that has this text. */

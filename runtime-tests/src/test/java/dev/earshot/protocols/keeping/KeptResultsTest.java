@@ -204,8 +204,10 @@ class KeptResultsTest {
     @Test
     void an_actor_streams_its_archive_after_a_restart_and_names_what_is_given_up() {
         var config = ConfigFactory.parseMap(Map.of("earshot.member.journal", folder.toString()));
-        var behavior =
-                MemberBehavior.of(LastVoting<String>::new).values(String.class).create("seats", 1, 0);
+        var behavior = MemberBehavior.of(LastVoting<String>::new)
+                .values(String.class)
+                .firstStart(true)
+                .create("seats", 1, 0);
         ActorTestKit kit = ActorTestKit.create(config);
         try {
             var first = kit.spawn(behavior);
@@ -252,23 +254,5 @@ class KeptResultsTest {
                         PATIENCE,
                         kit.scheduler())
                 .toCompletableFuture();
-    }
-
-    @Test
-    void an_actor_makes_no_journal_in_the_working_directory() {
-        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("akka.loglevel = OFF"));
-        try {
-            var member = kit.spawn(MemberBehavior.of(LastVoting<String>::new)
-                    .values(String.class)
-                    .create("seats", 1, 0));
-
-            assertThatThrownBy(propose(kit, member, 1)::join)
-                    .hasMessageContaining("p0 of the group 'seats' finds no journals in "
-                            + Path.of("journal/seats").toAbsolutePath()
-                            + ", and makes none in a folder that depends on the working directory; set"
-                            + " earshot.member.journal to an absolute path");
-        } finally {
-            kit.shutdownTestKit();
-        }
     }
 }

@@ -31,7 +31,7 @@ class RepeatedProposalTest {
     @Test
     void a_client_that_proposes_again_gets_the_remembered_result() throws IOException, InterruptedException {
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 1, ""));
-        try (var member = Member.of(LastVoting<Integer>::new).join(group, "p0")) {
+        try (var member = Member.of(LastVoting<Integer>::new).firstStart(true).join(group, "p0")) {
             assertThat(member.propose(1, 7).toCompletableFuture().join()).isEqualTo(7);
         }
         var settings = new Client.Settings(Integer.class, PidSet.all(1), 0, Duration.ofMinutes(1), false);

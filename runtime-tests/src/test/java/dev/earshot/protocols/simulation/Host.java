@@ -9,6 +9,7 @@ import dev.earshot.runtime.node.NodeMachine;
 import dev.earshot.runtime.node.NodePorts;
 import dev.earshot.runtime.node.NodeSettings;
 import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.storage.Founding;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.MemberStatus;
@@ -98,7 +99,7 @@ final class Host implements NodePorts {
         }
         NodeSettings settings = new NodeSettings(
                 index,
-                first,
+                Founding.of(first, !scenario.journals()),
                 upgraded ? scenario.policy() : RuleSet.RELEASE_0_8.over(scenario.policy()),
                 scenario.mostInstances(),
                 world.deployment.keepsAll() ? ResultStore.ALL : Scenario.RESULTS,
@@ -279,7 +280,6 @@ final class Host implements NodePorts {
     public void send(int to, byte[] bytes) {
         Packet packet = new Packet(index, to, bytes, messagesOf(bytes), starts, version);
         world.network.send(packet, clock);
-        world.witnesses.sent(packet);
         world.safety.sent(packet);
     }
 

@@ -146,7 +146,8 @@ final class KeptResults {
                     .get(fate));
             world.safety.lostJournal(host.index);
             if (fate < 2) {
-                host.start(false);
+                // an operator may take an empty folder for a new one
+                host.start(fate == 0 && dice.oneIn(2));
             }
         }
         unaware.start(false);

@@ -83,10 +83,9 @@ final class Operator {
 
     void start(Host host) {
         if (!host.isUp()) {
-            boolean neverRan =
-                    world.scenario.journals() ? host.version() == 0 && !host.disk.hasFile() : host.starts() == 0;
+            boolean isEmpty = world.scenario.journals() && !host.disk.hasFile();
             lastStart = world.agenda.now();
-            host.start(world.scenario.firstStart() && neverRan);
+            host.start(isEmpty && (host.version() == 0 || world.scenario.firstStart()));
         }
     }
 
@@ -156,10 +155,8 @@ final class Operator {
         Journal old = journals.get(host.index);
         Journal fresh = new Journal();
         fresh.replacesAlone = journals.stream().allMatch(it -> it.admitted && it.condition == Condition.SOUND);
-        boolean metByAll = Integer.bitCount(world.witnesses.whoHasMet(host.index)) == world.n - 1;
-        fresh.lost = metByAll && !old.backups.isEmpty()
-                ? world.dice.among(old.backups).image()
-                : null;
+        fresh.lost =
+                old.backups.isEmpty() ? null : world.dice.among(old.backups).image();
         // the new incarnation does not know whom the old one had retired
         journals.forEach(journal -> journal.lost = null);
         journals.set(host.index, fresh);

@@ -11,18 +11,9 @@ final class PeerKnowledgeOracle {
     /** What {@link #heard} was at the member's last sync. */
     private final int[][] remembered;
 
-    private final boolean[][] met;
-
     PeerKnowledgeOracle(World world) {
         this.heard = new int[world.n][world.n];
         this.remembered = new int[world.n][world.n];
-        this.met = new boolean[world.n][world.n];
-        // only --first-start admits a member that has not met all others
-        Arrays.stream(met).forEach(row -> Arrays.fill(row, !world.scenario.firstStart()));
-    }
-
-    void sent(Packet packet) {
-        met[packet.from()][packet.to()] |= !packet.messages().isEmpty();
     }
 
     /** The member has read these frames in one turn, and has neither refused nor dropped any. */
@@ -45,15 +36,6 @@ final class PeerKnowledgeOracle {
     void lostJournal(int member) {
         Arrays.fill(heard[member], 0);
         Arrays.fill(remembered[member], 0);
-    }
-
-    /** The peers that have met the member, as bits. */
-    int whoHasMet(int member) {
-        int peers = 0;
-        for (int q = 0; q < met.length; q++) {
-            peers |= q != member && met[q][member] ? 1 << q : 0;
-        }
-        return peers;
     }
 
     /** How many peers durably know that the member's disk has had a later version than this. */

@@ -22,7 +22,7 @@ final class PlantedBugLoader extends ClassLoader {
     private static final String RUNTIME = "dev/earshot/runtime/";
     private static final String SIMULATION = "dev/earshot/protocols/simulation/";
     private static final List<String> RELOADED = Stream.concat(
-                    Stream.of("instances/", "node/", "wire/", "journal/", "member/")
+                    Stream.of("instances/", "node/", "wire/", "journal/", "member/", "storage/")
                             .map(RUNTIME::concat),
                     Stream.of(SIMULATION))
             .toList();

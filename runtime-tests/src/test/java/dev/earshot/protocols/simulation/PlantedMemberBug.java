@@ -66,7 +66,7 @@ enum PlantedMemberBug {
 
     // the archive
     ARCHIVE_IS_NOT_SYNCED(
-            "journal/StagedFile", "apply", skipsCall("force"), Check.SOUND_MEMBER_STOPPED, Story.KEPT_RESULTS),
+            "journal/StagedFile", "applyOldest", skipsCall("force"), Check.SOUND_MEMBER_STOPPED, Story.KEPT_RESULTS),
     LOGGED_WRITES_ARE_NOT_TAKEN_UP(
             "journal/StagedFile", "resume", callGives("readLength", 0), Check.SOUND_MEMBER_STOPPED, Story.KEPT_RESULTS),
     OLD_RESULTS_ARE_DROPPED(
@@ -75,7 +75,7 @@ enum PlantedMemberBug {
     TWO_JOURNALS_MAY_BE_IN_DOUBT(
             "wire/JournalStanding", "canPeersResolve", returns(true), Check.AGREEMENT, Story.KEPT_RESULTS),
     LOSS_IS_NOT_NOTICED("wire/JournalStanding", "remembered", returns(null), Check.AGREEMENT, Story.KEPT_RESULTS),
-    COPY_IS_NOT_NOTICED("wire/JournalStanding", "stored", returns(null), Check.AGREEMENT, Story.KEPT_RESULTS),
+    COPY_IS_NOT_NOTICED("storage/FolderMarks", "isCopy", returns(false), Check.AGREEMENT, Story.KEPT_RESULTS),
     PEERS_RESOLVE_NO_DOUBT(
             "wire/JournalStanding", "canPeersResolve", returns(false), Check.PROGRESS, Story.KEPT_RESULTS),
     // a journal that went back

@@ -274,7 +274,7 @@ final class SafetyOracle {
 
     /** The member's next start is a new incarnation, which owes only silence. */
     void lostJournal(int member) {
-        int peers = world.witnesses.whoHasMet(member);
+        int peers = ((1 << world.n) - 1) & ~(1 << member);
         for (History history : histories.values()) {
             history.barred |= ((history.speakers() | history.barred) & peers) == 0 ? 0 : 1 << member;
             history.voices[member] = null;

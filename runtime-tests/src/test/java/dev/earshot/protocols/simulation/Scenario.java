@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
  *
  * @param values Integer, or String for values that span blocks of the disk
  * @param journals whether members have journals
- * @param firstStart whether the operator passes --first-start to a process that has never run
+ * @param firstStart whether the operator passes --first-start also to a process that has lost its journal
  * @param upgrading whether members begin with the rules 0.8, and move to the default at some start
  * @param latency of the network without faults, in nanoseconds; a frame takes up to twice as long
  * @param steps how many proposals and faults come before the calm

@@ -6,6 +6,11 @@ unset CDPATH
 cd "$(dirname "$0")"
 
 [ $# -gt 0 ] || set -- 0 1 2
+# The nodes found their group if none of them has a journal.
+first=on
+for journal in journal/*/p*/journal; do
+  [ ! -e "$journal" ] || first=off
+done
 for process; do
   case $process in
     [012]) ;;
@@ -20,7 +25,7 @@ nodes=
 trap 'kill $nodes 2>/dev/null || :; wait; exit' HUP INT TERM
 for process; do
   # shellcheck disable=SC2086 # several options, by intent
-  "${JAVA_HOME:+$JAVA_HOME/bin/}java" "-Dearshot.member.journal=$PWD/journal" ${JAVA_OPTS:-} \
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" "-Dearshot.member.journal=$PWD/journal" "-Dearshot.member.first-start=$first" ${JAVA_OPTS:-} \
     -cp "target/classes:$(cat target/classpath)" @package@.ClusterNode "$process" &
   nodes="$nodes $!"
   echo "p$process has the pid $!"
