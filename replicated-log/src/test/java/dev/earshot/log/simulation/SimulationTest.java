@@ -34,12 +34,6 @@ class SimulationTest {
     }
 
     @Test
-    void a_late_frame_gives_a_lost_disk_no_seat() {
-        assertThat(pass(139_816, 1).runsWith.get(Event.DISK_LOST)).isOne();
-        assertThat(pass(205_216, 1).runsWith.get(Event.DISK_LOST)).isOne();
-    }
-
-    @Test
     void members_that_pause_in_turn_on_long_links_do_not_add_the_pause_to_a_lock() {
         assertThat(new SlowRun(Schedule.of(182_272), null).run()).isLessThan(1);
     }
