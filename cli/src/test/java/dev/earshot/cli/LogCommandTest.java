@@ -12,6 +12,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogCommandTest {
     @TempDir
@@ -180,8 +183,15 @@ class LogCommandTest {
         return new Started(process, process.inputReader(UTF_8));
     }
 
-    private static String ask(List<String> row, String request) throws IOException {
-        try (RawRespClient wire = new RawRespClient(Integer.parseInt(row.get(1)))) {
+    /** The password in the file that the next printed command names. */
+    private static String password(Started command, String start) throws IOException {
+        String line = String.join(" ", command.await(start));
+        return Files.readString(Path.of(line.replaceFirst(".*\\$\\(cat '?([^')]*).*", "$1")))
+                .strip();
+    }
+
+    private static String ask(List<String> row, String password, String request) throws IOException {
+        try (RawRespClient wire = RawRespClient.loggedIn(Integer.parseInt(row.get(1)), password)) {
             return wire.ask(request).get(0);
         }
     }
@@ -190,24 +200,53 @@ class LogCommandTest {
         return ProcessHandle.of(Long.parseLong(row.get(2))).orElseThrow();
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"journal", "none"})
+    void a_member_that_is_given_no_password_makes_one_that_only_its_owner_can_read(String journal) throws Exception {
+        Loopback.write(folder, 1, "journal = " + journal);
+        List<String> serve = List.of("log", "serve", "group.conf", "p0", "--port", "0");
+        Started first =
+                start(Stream.concat(serve.stream(), Stream.of("--first-start")).toList());
+        String password = password(first, "to connect: ");
+        List<String> row = List.of("p0", first.await("p0 serves on").get(3).split(":")[1]);
+
+        try (RawRespClient stranger = new RawRespClient(Integer.parseInt(row.get(1)))) {
+            assertThat(stranger.ask("SET k v")).containsExactly("-NOAUTH Authentication required.");
+        }
+        assertThat(ask(row, password, "SET k v")).isEqualTo("+OK");
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(it -> it.getFileName().toString().contains("password")))
+                    .singleElement()
+                    .satisfies(it -> assertThat(Files.getPosixFilePermissions(it))
+                            .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+        }
+        first.process().toHandle().destroy();
+        first.process().waitFor();
+        assertThat(password(start(serve), "to connect: ").equals(password)).isEqualTo(!journal.equals("none"));
+    }
+
     @Test
     @Tag("heavy")
     void a_local_group_survives_a_kill_and_no_member_outlives_it() throws Exception {
         Started local = start(List.of("log", "local", "--port", "0", "--dir", "data"));
         List<List<String>> rows = List.of(local.await("p0  "), local.await("p1  "), local.await("p2  "));
-        assertThat(ask(rows.get(0), "INCR n")).isEqualTo(":1");
+        String password = password(local, "export ");
+        assertThat(ask(rows.get(0), password, "INCR n")).isEqualTo(":1");
+        assertThat(GroupConfig.read(folder.resolve("data/group.conf")).tls("p0", false, line -> {}))
+                .isPresent();
         refused(
                 "local --port 0 --dir data",
                 "another earshot command is writing to 'data';"
                         + " wait for it to end, or name another folder with --dir");
 
         member(rows.get(0)).destroyForcibly();
-        assertThat(ask(rows.get(2), "INCR n")).isEqualTo(":2");
+        assertThat(ask(rows.get(2), password, "INCR n")).isEqualTo(":2");
         List<String> printed = new ArrayList<>(local.await("./earshot log serve"));
         printed.set(printed.indexOf("--port") + 1, "0");
         Started again = start(printed.subList(1, printed.size()));
         String port = again.await("p0 serves on").get(3).split(":")[1];
-        assertThat(ask(List.of("p0", port), "INCR n")).isEqualTo(":3");
+        assertThat(ask(List.of("p0", port), password, "INCR n")).isEqualTo(":3");
 
         List<ProcessHandle> children = local.process().children().toList();
         running.add(() -> children.forEach(ProcessHandle::destroyForcibly));
@@ -220,8 +259,9 @@ class LogCommandTest {
     void a_signal_ends_all_members_and_deletes_the_temporary_folder() throws Exception {
         Started local = start(List.of("log", "local", "--port", "0", "--reads", "lease"));
         List<List<String>> rows = List.of(local.await("p0  "), local.await("p1  "), local.await("p2  "));
+        String password = password(local, "export ");
         List<ProcessHandle> members = rows.stream().map(LogCommandTest::member).toList();
-        assertThat(ask(rows.get(1), "INFO replication")).contains("reads:lease");
+        assertThat(ask(rows.get(1), password, "INFO replication")).contains("reads:lease");
 
         local.process().toHandle().destroy();
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PreviousLogReleaseTest {
     private static final String OWN = System.getProperty("java.class.path");
+    private static final String PASSWORD = "secret";
     private static final String NEW_FOLDER = "has no state here";
     private static final int WRITES = 20;
     private static final int BATCH = 100;
@@ -83,7 +84,7 @@ class PreviousLogReleaseTest {
             awaitWrites(members);
             members.add(serve(OWN, "new", p));
             awaitWrites(members);
-            try (RawRespClient wire = new RawRespClient(members.get(2).port())) {
+            try (RawRespClient wire = RawRespClient.loggedIn(members.get(2).port(), PASSWORD)) {
                 // both releases have format 2, so a mixed group refuses none of its commands
                 assertThat(wire.ask("MULTI", "SET taken " + p, "GETDEL taken", "EXEC"))
                         .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK $1 " + p);
@@ -107,7 +108,7 @@ class PreviousLogReleaseTest {
         assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");
 
         // the planted fault
-        try (RawRespClient wire = new RawRespClient(members.get(0).port())) {
+        try (RawRespClient wire = RawRespClient.loggedIn(members.get(0).port(), PASSWORD)) {
             wire.ask("DEL " + acknowledged.keySet().iterator().next());
         }
         assertThatThrownBy(() -> assertHasAllWrites(members.get(1))).hasMessageContaining("the acknowledged values");
@@ -121,7 +122,7 @@ class PreviousLogReleaseTest {
     }
 
     private void assertHasAllWrites(Member member) throws IOException {
-        try (RawRespClient wire = new RawRespClient(member.port())) {
+        try (RawRespClient wire = RawRespClient.loggedIn(member.port(), PASSWORD)) {
             List<String> keys = List.copyOf(acknowledged.keySet());
             for (int from = 0; from < keys.size(); from += BATCH) {
                 List<String> batch = keys.subList(from, Math.min(from + BATCH, keys.size()));
@@ -149,7 +150,7 @@ class PreviousLogReleaseTest {
         String ready = process.inputReader(UTF_8).readLine();
         assertThat(ready).as(said(release + "-p" + p)).startsWith("p" + p + " serves on ");
         int port = Integer.parseInt(ready.substring(ready.lastIndexOf(':') + 1));
-        RawRespClient wire = new RawRespClient(port);
+        RawRespClient wire = RawRespClient.loggedIn(port, PASSWORD);
         Semaphore writes = new Semaphore(0);
         Thread client = new Thread(() -> write(wire, writes), "client of p" + p);
         client.setDaemon(true);
@@ -184,7 +185,7 @@ class PreviousLogReleaseTest {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectError(folder.resolve(log + ".log").toFile());
-        builder.environment().remove("EARSHOT_PASSWORD");
+        builder.environment().put("EARSHOT_PASSWORD", PASSWORD);
         Process process = builder.start();
         started.add(process);
         return process;

@@ -283,7 +283,7 @@ public final class LogHost implements AutoCloseable {
                 throw new RefusedException("a group file gives each member its own bind; leave out bind(...)");
             }
             SortedMap<String, String> founders = NameValidator.addresses(group);
-            Optional<Path> folder = group.journal().map(all -> all.resolve(name + "-log"));
+            Optional<Path> folder = LogInternals.folder(group, name);
             return join(group.name(), founders, name, own, folder, lines -> group.tls(name, isInsecure, lines));
         }
 

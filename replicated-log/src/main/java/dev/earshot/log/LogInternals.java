@@ -12,6 +12,7 @@ import io.netty.channel.Channel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -51,10 +52,15 @@ public final class LogInternals {
         builder.isOwnStorage = true;
     }
 
+    /** The folder of the member's store; empty if the group keeps its logs in memory. */
+    public static Optional<Path> folder(GroupConfig group, String member) {
+        return group.journal().map(all -> all.resolve(member + "-log"));
+    }
+
     /** Whether the member has a store in its folder. */
     public static boolean hasStore(GroupConfig group, String member) {
-        return group.journal()
-                .filter(all -> Files.exists(all.resolve(member + "-log").resolve(DiskStore.MANIFEST)))
+        return folder(group, member)
+                .filter(it -> Files.exists(it.resolve(DiskStore.MANIFEST)))
                 .isPresent();
     }
 

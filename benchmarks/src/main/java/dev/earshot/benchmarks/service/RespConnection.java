@@ -13,12 +13,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** SET and GET in the protocol of Redis. */
 final class RespConnection extends SimpleChannelInboundHandler<ByteBuf> implements KeyValueConnection {
+    static final String PASSWORD = "benchmark";
+
     private final Channel channel;
     private final ArrayDeque<CompletableFuture<String>> waiting = new ArrayDeque<>();
 
     RespConnection(Channel channel) {
         this.channel = channel;
         channel.pipeline().addLast(new LineBasedFrameDecoder(4096), this);
+        var unused = call("*2\r\n" + bulk("AUTH") + bulk(PASSWORD));
     }
 
     @Override

@@ -58,13 +58,12 @@ abstract class ServiceCluster implements AutoCloseable {
     }
 
     void start(int member) throws IOException {
-        running.put(
-                member,
-                new ProcessBuilder(command(member))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                folder.resolve("p" + member + ".txt").toFile()))
-                        .start());
+        ProcessBuilder builder = new ProcessBuilder(command(member))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve("p" + member + ".txt").toFile()));
+        builder.environment().put("EARSHOT_PASSWORD", RespConnection.PASSWORD);
+        running.put(member, builder.start());
     }
 
     void signal(int member, String name) throws IOException, InterruptedException {

@@ -8,9 +8,14 @@ import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.verify.ProtocolAdmission;
+import dev.earshot.cli.verify.ProtocolAdmission.Admitted;
+import dev.earshot.cli.verify.ProtocolAdmission.Use;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.node.ReadQuorum;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,6 +47,9 @@ public final class NodeCommand implements Command {
     boolean first;
 
     @Mixin
+    ProtocolAdmission admission;
+
+    @Mixin
     Help help;
 
     @Override
@@ -54,8 +62,17 @@ public final class NodeCommand implements Command {
                     + " is synchronous: a late message, or a process that comes back, can make it decide"
                     + " wrongly; put policy.synchronous = true into the file to run it anyway");
         }
-        Member<?, ?> member = Member.ofAny(algorithm)
-                .insecure(file.insecure.allowed)
+        Use use = first || group.journal().isEmpty() ? Use.NEW : Use.STORED;
+        Optional<Admitted> admitted = admission.admit(console, algorithm, use, false);
+        if (admitted.isEmpty()) {
+            return Exit.REFUTED;
+        }
+        var builder = Member.ofAny(algorithm);
+        if (admitted.get().hasOpenMajority()) {
+            console.err().println(process + " does not rely on decidesByMajority(), which is not proved");
+            builder.readQuorum(ReadQuorum.ALL);
+        }
+        Member<?, ?> member = builder.insecure(file.insecure.allowed)
                 .firstStart(first)
                 .notices(console.err()::println)
                 .join(group, process);

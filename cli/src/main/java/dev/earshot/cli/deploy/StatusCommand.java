@@ -104,7 +104,7 @@ public final class StatusCommand extends Question {
                 }
                 if (contact.status().get().isLearning()) {
                     learning = true;
-                    remarks.append("p" + p + " is learning the results from before it lost its journal;"
+                    remarks.append("p" + p + " is learning the results that it has missed or lost;"
                             + " do not replace another disk yet\n");
                 }
                 if (contact.status().get().cannotLearn()) {

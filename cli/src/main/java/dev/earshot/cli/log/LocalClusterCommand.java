@@ -10,6 +10,7 @@ import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.Read;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,16 @@ import picocli.CommandLine.Option;
 final class LocalClusterCommand implements Command {
     private static final int MEMBERS = 3;
     private static final String GROUP = "group.conf";
+
+    /** The folder of the members' keys, which keep other users of the machine off their ports. Each start renews them. */
+    private static final String KEYS = "keys-of-log-local";
+
+    private static final String TLS = """
+            tls {
+              authority = "KEYS/authority.crt"
+              certificate = "KEYS/{name}.crt"
+              key = "KEYS/{name}.key"
+            }""".replace("KEYS", KEYS);
 
     @Mixin
     ServiceOptions options = new ServiceOptions();
@@ -74,7 +86,8 @@ final class LocalClusterCommand implements Command {
     }
 
     private void start(Console console, Path folder) {
-        launch(console, folder);
+        ServicePassword password = new ServicePassword(null, Optional.of(folder));
+        launch(console, folder, password);
         List<Integer> ports = new ArrayList<>();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("member", "port", "pid")));
         for (MemberProcess member : members) {
@@ -85,6 +98,7 @@ final class LocalClusterCommand implements Command {
         }
         console.out()
                 .println(Table.of(rows) + "\nTry:"
+                        + "\n  " + password.export()
                         + "\n  redis-cli -p " + ports.get(0) + " set greeting hello"
                         + "\n  kill -9 " + members.get(0).process.pid()
                         + "\n  redis-cli -p " + ports.get(ports.size() - 1) + " get greeting"
@@ -95,7 +109,8 @@ final class LocalClusterCommand implements Command {
                                 ? " and deletes the data; --dir keeps it."
                                 : "; the data stays in " + kept + "."));
         for (int p = 0; p < members.size(); p++) {
-            String again = "p" + p + " has ended. To start it again:\n  " + typed(serve(folder, p, ports.get(p)));
+            String again =
+                    "p" + p + " has ended. To start it again:\n  " + typed(serve(folder, p, ports.get(p), password));
             var unused = members.get(p).process.onExit().thenAccept(ended -> {
                 // Ctrl-C reaches the members too, and may end them first
                 if (!ending) {
@@ -105,27 +120,36 @@ final class LocalClusterCommand implements Command {
         }
     }
 
-    private synchronized void launch(Console console, Path folder) {
+    private synchronized void launch(Console console, Path folder, ServicePassword password) {
         if (ending) {
             return;
         }
         console.folders().take(console, kept == null ? folder : kept, "--dir");
         try {
-            Path group =
-                    Files.exists(folder.resolve(GROUP)) ? folder.resolve(GROUP) : Loopback.write(folder, MEMBERS, "");
-            int n = GroupFileOptions.read(console, group).n();
+            if (Files.notExists(folder.resolve(GROUP))) {
+                Files.createDirectories(folder.resolve(KEYS));
+                Loopback.write(folder, MEMBERS, TLS);
+            }
+            GroupConfig group = GroupFileOptions.read(console, folder.resolve(GROUP));
+            if (Files.exists(folder.resolve(KEYS))) {
+                FolderTree.delete(folder.resolve(KEYS));
+                group.makeTestCertificates();
+            }
+            password.store();
+            int n = group.n();
             for (int p = 0; p < n; p++) {
-                members.add(new MemberProcess(serve(folder, p, options.port(p, n)), console.err()::println));
+                members.add(new MemberProcess(serve(folder, p, options.port(p, n), password), console.err()::println));
             }
         } catch (IOException e) {
             throw new InputException("the members cannot be started in " + folder + ": " + e.getMessage(), e);
         }
     }
 
-    private List<String> serve(Path folder, int member, int port) {
+    private List<String> serve(Path folder, int member, int port, ServicePassword password) {
         List<String> words =
                 new ArrayList<>(List.of("log", "serve", folder.resolve(GROUP).toString(), "p" + member));
         words.addAll(List.of("--port", "" + port, "--part-of", folder.toString()));
+        password.file().ifPresent(it -> words.addAll(List.of("--password-file", it.toString())));
         if (options.reads() != Read.LINEARIZABLE) {
             words.addAll(List.of("--reads", options.reads));
         }

@@ -3,10 +3,10 @@ package dev.earshot.cli.log;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.log.admission.LogProtocolAdmission;
-import dev.earshot.cli.log.admission.LogProtocolAdmission.Use;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.verify.ProtocolAdmission.Use;
 import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.service.kv.KeyValueStore;
@@ -37,7 +37,7 @@ abstract class NewGroupCommand extends Question {
         if (group.code().protocol().isPresent()) {
             Protocol<?> protocol = file.protocol(console, group);
             // a backup or a damaged store names no protocol, so this may be the first log of this one
-            if (admission.admit(console, protocol, Use.NEW_LOG).isEmpty()) {
+            if (admission.admit(console, protocol, Use.NEW).isEmpty()) {
                 throw new InputException("no group is made, since " + protocol.name() + " is refuted");
             }
             builder.protocol(protocol);

@@ -5,11 +5,11 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.log.admission.LogProtocolAdmission;
-import dev.earshot.cli.log.admission.LogProtocolAdmission.Use;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.verify.ProtocolAdmission.Use;
 import dev.earshot.log.LogException;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.LogInternals;
@@ -21,7 +21,6 @@ import dev.earshot.log.service.resp.RespAccessPolicy;
 import dev.earshot.log.service.resp.RespServer;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
-import dev.earshot.runtime.text.TextFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -39,14 +38,11 @@ import picocli.CommandLine.Parameters;
         name = "serve",
         description = {
             "Run one member of a key-value store for Redis clients, until it is stopped.",
-            "A port beyond loopback needs TLS and a password."
+            "Clients need a password, and beyond loopback also TLS."
         })
 final class ServeCommand implements Command {
     /** The line on stdout once the port is open. The group is the port. */
     static final Pattern READY = Pattern.compile("p\\d+ serves on \\S+:(\\d+)");
-
-    private static final String VARIABLE = "EARSHOT_PASSWORD";
-    private static final int PASSWORD_BYTES = 4096;
 
     @Mixin
     GroupFileOptions file = new GroupFileOptions();
@@ -74,7 +70,8 @@ final class ServeCommand implements Command {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "The file with the password for AUTH (default: the variable " + VARIABLE + ", if it is set).")
+            description = "The file with the password for AUTH (default: the variable " + ServicePassword.VARIABLE
+                    + ", or else a file in the member's folder).")
     @Nullable
     Path passwordFile;
 
@@ -99,11 +96,14 @@ final class ServeCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         GroupConfig group = file.read(console);
-        RespAccessPolicy access = access(console, options.port(group.indexOf(member)));
+        int port = options.port(group.indexOf(member));
+        ServicePassword password = new ServicePassword(
+                passwordFile == null ? null : console.resolve(passwordFile), LogInternals.folder(group, member));
+        RespAccessPolicy access = access(console, port, password.text);
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
         if (group.code().protocol().isPresent()) {
-            Use use = LogInternals.hasStore(group, member) ? Use.STORED_LOG : Use.NEW_LOG;
+            Use use = LogInternals.hasStore(group, member) ? Use.STORED : Use.NEW;
             Optional<SlotProtocol> admitted = admission.admit(console, file.protocol(console, group), use);
             if (admitted.isEmpty()) {
                 return Exit.REFUTED;
@@ -120,6 +120,12 @@ final class ServeCommand implements Command {
             KeyValueService service =
                     KeyValueService.of(log, store, reads, group.journal().isPresent(), maxBytes);
             try (RespServer server = new RespServer(service, access)) {
+                password.store();
+                if (partOf == null) {
+                    console.err()
+                            .println("to connect: " + password.export() + "; redis-cli -p " + server.port()
+                                    + (access.tls() == null ? "" : " -h HOST --tls --cacert AUTHORITY"));
+                }
                 console.out().println(member + " serves on " + server.address());
                 if (partOf != null) {
                     closeAfter(console.resolve(partOf), host, console);
@@ -159,7 +165,7 @@ final class ServeCommand implements Command {
         return file.insecure.allowed ? builder.insecure() : builder;
     }
 
-    private RespAccessPolicy access(Console console, int port) {
+    private RespAccessPolicy access(Console console, int port, String password) {
         if ((certificate == null) != (key == null)) {
             throw new InputException("TLS needs both --tls-certificate and --tls-key");
         }
@@ -168,23 +174,7 @@ final class ServeCommand implements Command {
                 certificate == null || key == null
                         ? null
                         : RespAccessPolicy.tls(console.resolve(certificate), console.resolve(key)),
-                password(console));
-    }
-
-    private @Nullable String password(Console console) {
-        String text;
-        try {
-            text = passwordFile == null
-                    ? Console.variable(VARIABLE).orElse(null)
-                    : TextFile.readWestern(console.resolve(passwordFile), PASSWORD_BYTES);
-        } catch (IllegalArgumentException e) {
-            throw new InputException("--password-file: " + e.getMessage(), e);
-        }
-        if (text != null && text.strip().lines().count() != 1) {
-            throw new InputException((passwordFile == null ? VARIABLE : passwordFile)
-                    + (text.isBlank() ? " is empty" : " has several lines") + "; put the password there, on one line");
-        }
-        return text == null ? null : text.strip();
+                password);
     }
 
     private void closeAfter(Path folder, LogHost host, Console console) {

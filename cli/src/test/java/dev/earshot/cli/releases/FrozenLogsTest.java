@@ -220,10 +220,9 @@ class FrozenLogsTest {
         KeyValueService service =
                 new KeyValueService(log, store, Read.LINEARIZABLE, LATER, () -> 0, () -> true, true, Long.MAX_VALUE);
         RespAccessPolicy access =
-                new RespAccessPolicy(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null);
+                new RespAccessPolicy(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, "secret");
         try (RespServer server = new RespServer(service, access);
-                RawRespClient wire =
-                        new RawRespClient(Integer.parseInt(server.address().replaceFirst(".*:", "")))) {
+                RawRespClient wire = RawRespClient.loggedIn(server.port(), "secret")) {
             List<String> replies = new ArrayList<>();
             // one at a time, since a read in a pipeline with a write counts from the log's time
             for (String request : requests) {

@@ -18,11 +18,9 @@ import java.nio.file.Path;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Where the port is, and who may use it. Beyond loopback, it needs both TLS and a password. */
+/** Where the port is, and who may use it. It always needs a password, and beyond loopback TLS. */
 public record RespAccessPolicy(
-        InetSocketAddress address,
-        @Nullable SslContext tls,
-        @Nullable String password) {
+        InetSocketAddress address, @Nullable SslContext tls, String password) {
     private static final int PEM_BYTES = 4 << 20;
 
     /** @throws RefusedException if the port would be open to others */
@@ -31,11 +29,10 @@ public record RespAccessPolicy(
             throw new RefusedException(
                     "--bind " + address.getHostString() + " does not resolve; give an address of this machine");
         }
-        if (!address.getAddress().isLoopbackAddress() && (tls == null || password == null)) {
-            throw new RefusedException("--bind " + address.getHostString()
-                    + " is not loopback, so others could read and write the store; add "
-                    + (tls != null ? "" : "--tls-certificate and --tls-key" + (password == null ? ", and " : ""))
-                    + (password != null ? "" : "--password-file or EARSHOT_PASSWORD"));
+        if (!address.getAddress().isLoopbackAddress() && tls == null) {
+            throw new RefusedException(
+                    "--bind " + address.getHostString()
+                            + " is not loopback, so others could read and write the store; add --tls-certificate and --tls-key");
         }
     }
 

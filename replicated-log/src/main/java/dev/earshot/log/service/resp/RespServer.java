@@ -114,7 +114,7 @@ public final class RespServer implements AutoCloseable {
         return NetUtil.toSocketAddressString(address);
     }
 
-    int port() {
+    public int port() {
         return address.getPort();
     }
 
@@ -136,8 +136,7 @@ public final class RespServer implements AutoCloseable {
         if (access.tls() != null) {
             channel.pipeline().addLast(access.tls().newHandler(channel.alloc(), LogInternals.handshake(channel)));
         }
-        RespSession client = new RespSession(
-                service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
+        RespSession client = new RespSession(service, access.password().getBytes(UTF_8), ++accepted);
         RespConnectionHandler connection =
                 new RespConnectionHandler(channel, service, client, answers, turns, this::grown);
         connections.add(connection);

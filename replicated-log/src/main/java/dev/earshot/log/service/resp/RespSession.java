@@ -31,18 +31,17 @@ final class RespSession {
             RespRequestAction.error("ERR Client names cannot contain spaces, newlines or special characters.");
 
     private final KeyValueService service;
-    private final byte @Nullable [] password;
+    private final byte[] password;
     private final long id;
     private boolean authenticated;
     private RedisTransaction transaction = new RedisTransaction();
     private boolean speaksResp3;
     private RespReply name = RespReply.NIL;
 
-    RespSession(KeyValueService service, byte @Nullable [] password, long id) {
+    RespSession(KeyValueService service, byte[] password, long id) {
         this.service = service;
         this.password = password;
         this.id = id;
-        this.authenticated = password == null;
     }
 
     boolean isAuthenticated() {
@@ -241,17 +240,12 @@ final class RespSession {
         if (arguments.size() > 2) {
             return RespRequestAction.syntaxError();
         }
-        if (arguments.size() == 1 && password == null) {
-            return RespRequestAction.error(
-                    "ERR AUTH <password> called without any password configured for the default user."
-                            + " Are you sure your configuration is correct?");
-        }
         String user = arguments.size() == 1 ? "default" : quoted(arguments.get(0), QUOTED);
         return logIn(user, arguments.get(arguments.size() - 1)) ? OK : WRONG_PASSWORD;
     }
 
     private boolean logIn(String user, byte[] given) {
-        boolean right = user.equals("default") && (password == null || MessageDigest.isEqual(given, password));
+        boolean right = user.equals("default") && MessageDigest.isEqual(given, password);
         authenticated |= right;
         return right;
     }

@@ -22,7 +22,7 @@ class CrowdTest {
 
     private final RespTestCluster served = new RespTestCluster();
     private final RespServer server =
-            served.own(new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(64, 4 << 20)));
+            served.own(new RespServer(served.service(1), RespTestCluster.PLAIN, new RespServer.Budget(64, 4 << 20)));
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @AfterEach
@@ -84,7 +84,7 @@ class CrowdTest {
     void a_large_request_overtakes_frozen_clients_that_exceed_the_budget_many_times() throws IOException {
         // the least budget in which the shares of 256 connections make a quarter, as they do in a deployment
         RespServer small = served.own(
-                new RespServer(served.service(1), RespTestCluster.OPEN, new RespServer.Budget(256, 4 << 20)));
+                new RespServer(served.service(1), RespTestCluster.PLAIN, new RespServer.Budget(256, 4 << 20)));
         String request = RawRespClient.request(List.of("SET", "page", "x".repeat(120_000)));
         List<RawRespClient> frozen = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

@@ -1,5 +1,6 @@
 package dev.earshot.log.service.resp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.log.Read;
@@ -51,7 +52,7 @@ class LargeTransferLimiterTest {
                         RespConnectionHandler connection = new RespConnectionHandler(
                                 channel,
                                 service,
-                                new RespSession(service, null, 1),
+                                new RespSession(service, RespTestCluster.PASSWORD.getBytes(UTF_8), 1),
                                 new InFlightByteLimit(),
                                 turns,
                                 bytes -> {});
@@ -62,7 +63,7 @@ class LargeTransferLimiterTest {
                 .bind(RespTestCluster.FREE)
                 .syncUninterruptibly()
                 .channel();
-        return new RawRespClient(((InetSocketAddress) port.localAddress()).getPort());
+        return RawRespClient.loggedIn(((InetSocketAddress) port.localAddress()).getPort(), RespTestCluster.PASSWORD);
     }
 
     @Test

@@ -124,6 +124,8 @@ class RedisTest {
                             "127.0.0.1",
                             "--port",
                             "" + port[0],
+                            "--requirepass",
+                            RespTestCluster.PASSWORD,
                             "--save",
                             "",
                             "--databases",
@@ -188,8 +190,8 @@ class RedisTest {
     void random_pipelines_of_two_clients_get_the_replies_of_redis(int protocol) throws IOException {
         int[] port = new int[1];
         Process redis = redis(port);
-        try (RawRespClient first = new RawRespClient(port[0]);
-                RawRespClient second = new RawRespClient(port[0])) {
+        try (RawRespClient first = RawRespClient.loggedIn(port[0], RespTestCluster.PASSWORD);
+                RawRespClient second = RawRespClient.loggedIn(port[0], RespTestCluster.PASSWORD)) {
             List<Pair> clients = List.of(new Pair(served.connect(1), first), new Pair(served.connect(2), second));
             for (Pair client : clients) {
                 client.ours.ask("HELLO " + protocol);
@@ -272,9 +274,14 @@ class RedisTest {
 
     private String run(String input, String name, RespServer server, String arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(program(name), "-h", "127.0.0.1", "-p", "" + server.port()));
+        if (name.equals("redis-benchmark")) {
+            words.addAll(List.of("-a", RespTestCluster.PASSWORD));
+        }
         words.addAll(List.of(arguments.split(" ")));
-        Process process = new ProcessBuilder(words)
-                .redirectInput(Files.writeString(folder.resolve("input"), input).toFile())
+        ProcessBuilder builder = new ProcessBuilder(words);
+        builder.environment().put("REDISCLI_AUTH", RespTestCluster.PASSWORD);
+        Process process = builder.redirectInput(
+                        Files.writeString(folder.resolve("input"), input).toFile())
                 .redirectErrorStream(true)
                 .start();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -222,7 +222,7 @@ class RespServerTest {
     void connections_their_memory_and_the_store_are_limited() throws IOException {
         KeyValueService service = served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100);
         RespServer server =
-                served.own(new RespServer(service, RespTestCluster.OPEN, new RespServer.Budget(2, 100_000)));
+                served.own(new RespServer(service, RespTestCluster.PLAIN, new RespServer.Budget(2, 100_000)));
         RawRespClient small = served.connect(server);
         RawRespClient large = served.connect(server);
         assertThat(small.ask("SET a 1")).containsExactly("+OK");
@@ -244,8 +244,8 @@ class RespServerTest {
 
     @Test
     void a_reply_arrives_if_it_fits_the_budget_and_is_otherwise_an_error() throws IOException {
-        RawRespClient wire = served.connect(
-                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 128_000))));
+        RawRespClient wire = served.connect(served.own(
+                new RespServer(served.service(0), RespTestCluster.PLAIN, new RespServer.Budget(2, 128_000))));
         String value = "v".repeat(10_000);
         assertThat(wire.ask("SET a " + value)).containsExactly("+OK");
 
@@ -258,7 +258,7 @@ class RespServerTest {
     @Test
     void names_count_in_the_budget() throws IOException {
         RawRespClient wire = served.connect(
-                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 9000))));
+                served.own(new RespServer(served.service(0), RespTestCluster.PLAIN, new RespServer.Budget(2, 9000))));
         assertThat(wire.ask("CLIENT SETNAME " + "n".repeat(5000))).containsExactly("+OK");
 
         assertThatThrownBy(() -> wire.ask("EXISTS " + "k".repeat(5000))).isInstanceOf(IOException.class);
@@ -267,7 +267,7 @@ class RespServerTest {
     @Test
     void short_words_count_by_the_heap_that_they_take() throws IOException {
         RespServer server =
-                served.own(new RespServer(served.service(0), RespTestCluster.OPEN, new RespServer.Budget(2, 4000)));
+                served.own(new RespServer(served.service(0), RespTestCluster.PLAIN, new RespServer.Budget(2, 4000)));
         RawRespClient wire = served.connect(server);
         for (int i = 0; i < 3; i++) {
             assertThat(wire.ask("EXISTS" + " a".repeat(50))).containsExactly(":0");
@@ -423,7 +423,7 @@ class RespServerTest {
         String wrong = "-WRONGPASS invalid username-password pair or user is disabled.";
         String none = "-NOAUTH Authentication required.";
 
-        assertThat(served.connect(server)
+        assertThat(served.connectAsStranger(server)
                         .ask(
                                 "SET a 1",
                                 "AUTH secre",
@@ -433,13 +433,13 @@ class RespServerTest {
                                 "AUTH secret",
                                 "GET a"))
                 .containsExactly(none, wrong, wrong, wrong, none, "+OK", "$-1");
-        assertThat(served.connect(server).ask("HELLO 2 AUTH default secret", "PING"))
+        assertThat(served.connectAsStranger(server).ask("HELLO 2 AUTH default secret", "PING"))
                 .endsWith("+PONG");
     }
 
     @Test
     @Tag("slow")
-    void tls_and_a_password_are_what_a_port_beyond_loopback_needs(@TempDir Path folder) throws IOException {
+    void tls_is_what_a_port_beyond_loopback_needs(@TempDir Path folder) throws IOException {
         KeyFiles files = new KeyFiles(
                 folder.resolve("ca.crt"), folder.resolve("p0.crt"), Optional.of(folder.resolve("p0.key")), "");
         new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
@@ -473,7 +473,8 @@ class RespServerTest {
             assertThat(wire.ask("AUTH secret", "INCR a")).containsExactly("+OK", ":1");
             assertThat(handshaker.getNow("")).startsWith("earshot-tls");
         }
-        assertThat(served.connect(server).send("AUTH secret\r\n").rest()).doesNotContain("OK");
+        assertThat(served.connectAsStranger(server).send("AUTH secret\r\n").rest())
+                .doesNotContain("OK");
         KeyFiles other =
                 new KeyFiles(files.authority(), folder.resolve("p1.crt"), Optional.of(folder.resolve("p1.key")), "");
         new TestAuthority("test").issue(other, "p1", Optional.empty(), TestAuthority.VALID);
@@ -482,8 +483,8 @@ class RespServerTest {
                 .hasMessageContaining("cannot be used: a handshake with them fails");
         InetSocketAddress any = new InetSocketAddress(0);
         assertThat(new RespAccessPolicy(any, tls, "secret").toString()).doesNotContain("secret");
-        assertThatThrownBy(() -> new RespAccessPolicy(any, tls, null))
-                .hasMessageEndingWith("; add --password-file or EARSHOT_PASSWORD");
+        assertThatThrownBy(() -> new RespAccessPolicy(any, null, "secret"))
+                .hasMessageEndingWith("; add --tls-certificate and --tls-key");
     }
 
     @Test
@@ -492,7 +493,8 @@ class RespServerTest {
         Path key = folder.resolve("p0.key");
         KeyFiles files = new KeyFiles(folder.resolve("ca.crt"), folder.resolve("p0.crt"), Optional.of(key), "");
         new TestAuthority("test").issue(files, "p0", Optional.of("127.0.0.1"), TestAuthority.VALID);
-        var access = new RespAccessPolicy(RespTestCluster.FREE, RespAccessPolicy.tls(files.certificate(), key), null);
+        var access =
+                new RespAccessPolicy(RespTestCluster.FREE, RespAccessPolicy.tls(files.certificate(), key), "secret");
         RespServer server = served.own(new RespServer(served.service(0), access));
         var trusting = (JdkSslContext) SslContextBuilder.forClient()
                 .trustManager(files.authority().toFile())

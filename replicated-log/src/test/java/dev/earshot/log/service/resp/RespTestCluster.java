@@ -18,7 +18,8 @@ import java.util.List;
 /** Three members of the store in this JVM, and the ports and connections that a test opens to them. */
 final class RespTestCluster implements AutoCloseable {
     static final InetSocketAddress FREE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    static final RespAccessPolicy OPEN = new RespAccessPolicy(FREE, null, null);
+    static final String PASSWORD = "secret";
+    static final RespAccessPolicy PLAIN = new RespAccessPolicy(FREE, null, PASSWORD);
 
     final LocalGroup group;
     final List<ReplicatedLog<KeyValueStore>> logs = new ArrayList<>();
@@ -69,11 +70,18 @@ final class RespTestCluster implements AutoCloseable {
     }
 
     RespServer serve(KeyValueService service) {
-        return own(new RespServer(service, OPEN));
+        return own(new RespServer(service, PLAIN));
     }
 
     RawRespClient connect(RespServer server) throws IOException {
-        RawRespClient wire = new RawRespClient(server.port());
+        return kept(RawRespClient.loggedIn(server.port(), PASSWORD));
+    }
+
+    RawRespClient connectAsStranger(RespServer server) throws IOException {
+        return kept(new RawRespClient(server.port()));
+    }
+
+    private RawRespClient kept(RawRespClient wire) {
         wires.add(wire);
         return wire;
     }
