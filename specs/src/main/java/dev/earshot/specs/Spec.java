@@ -225,7 +225,7 @@ public final class Spec<P> {
      * Claims that no process computes a result until more than half of all processes have sent a message. The claim is
      * also about the inputs and heard-of sets that {@link #given} and {@link #assume} exclude; only what is {@linkplain
      * #enforce enforced} counts. It is false wherever a process can decide alone, as on an abort in two-phase commit. Only
-     * the verifier checks it.
+     * the verifier proves it.
      *
      * <p>Deployed members rely on it: an instance that a majority has not started has no result, so a read of it needs
      * no answer from the others. A sequence does not inherit the claim from its parts. Stating it again changes nothing.

@@ -28,8 +28,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +42,8 @@ import java.util.stream.Stream;
 
 /**
  * Gives the members of a group their inputs, and collects their results. Inputs for a member that it does not reach go
- * through one that it does. It connects and asks again until it has an answer. Thread-safe; stages are completed on its
- * threads.
+ * through one that it does. It connects and asks again until it has an answer. At most {@code most-instances} proposals
+ * are under way, and further ones wait here, the lowest number first. Thread-safe; stages are completed on its threads.
  */
 public final class Client implements AutoCloseable {
     private static final long BEAT_MILLIS = 250;
@@ -54,8 +56,8 @@ public final class Client implements AutoCloseable {
      * @param values what the type parameter of the algorithm stands for
      * @param through the members that it talks to
      * @param group in which it proposes, counted from 0
-     * @param patience how long after its proposal an instance with one result waits for the results of the other
-     *     reachable members
+     * @param patience how long an instance that is under way and has one result waits for the results of the other
+     *     connected members
      * @param insecure whether it may go without TLS beyond loopback
      */
     public record Settings(Class<?> values, PidSet through, int group, Duration patience, boolean insecure) {}
@@ -83,6 +85,7 @@ public final class Client implements AutoCloseable {
     private final Connection[] connections;
     private final Contact[] contacts;
     private final Map<Long, Proposal> open = new LinkedHashMap<>();
+    private final NavigableMap<Long, Proposal> queued = new TreeMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final InstanceNumbering numbering = new InstanceNumbering();
 
@@ -149,7 +152,7 @@ public final class Client implements AutoCloseable {
      * Proposes the inputs of p0, p1, … in an instance. For an instance that is already decided, it returns the
      * remembered results.
      *
-     * @return the outcomes, when all members that it reaches have answered. It is cancelled if the client is closed
+     * @return the outcomes, when all connected members have answered. It is cancelled if the client is closed
      *     before.
      * @throws IllegalArgumentException if the inputs are not n, or cannot be sent
      */
@@ -174,10 +177,22 @@ public final class Client implements AutoCloseable {
             return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
         }
         numbering.proposed(instance);
-        Proposal proposal = open.computeIfAbsent(instance, key -> new Proposal(instance, all, onResult));
-        send(proposal);
-        flush();
+        Proposal proposal = (open.containsKey(instance) ? open : queued)
+                .computeIfAbsent(instance, key -> new Proposal(instance, all, onResult));
+        openQueued();
         return proposal.future;
+    }
+
+    private void openQueued() {
+        int before = open.size();
+        while (!queued.isEmpty() && open.size() < config.mostInstances()) {
+            Proposal proposal = queued.pollFirstEntry().getValue();
+            open.put(proposal.instance, proposal);
+            send(proposal);
+        }
+        if (open.size() > before) {
+            flush();
+        }
     }
 
     private void send(Proposal proposal) {
@@ -283,6 +298,7 @@ public final class Client implements AutoCloseable {
         boolean some = false;
         boolean result = false;
         boolean awaited = false;
+        boolean isOverdue = proposal.beats * BEAT_MILLIS >= settings.patience().toMillis();
         for (int p = 0; p < connections.length; p++) {
             Reply reply = proposal.replies[p];
             if (reply != null && reply.kind() == Reply.Kind.FAILED) {
@@ -292,10 +308,10 @@ public final class Client implements AutoCloseable {
             result |= reply != null && reply.isResult();
             awaited |= reply == null
                     && connections[p] != null
-                    && contacts[p].status().orElseThrow().admitted();
+                    // it may be waiting for its operator
+                    && (!isOverdue || contacts[p].status().orElseThrow().admitted());
         }
-        return some && !awaited
-                || result && proposal.beats * BEAT_MILLIS >= settings.patience().toMillis();
+        return some && !awaited || result && isOverdue;
     }
 
     /** Makes a change under the lock, and completes outside it the proposals that the change names. */
@@ -304,6 +320,7 @@ public final class Client implements AutoCloseable {
         synchronized (this) {
             change.accept(done);
             done.forEach(proposal -> open.remove(proposal.instance));
+            openQueued();
         }
         for (Proposal proposal : done) {
             proposal.future.complete(Decisions.of(
@@ -336,8 +353,10 @@ public final class Client implements AutoCloseable {
         List<Proposal> cancelled;
         synchronized (this) {
             closed.countDown();
-            cancelled = List.copyOf(open.values());
+            cancelled = Stream.concat(open.values().stream(), queued.values().stream())
+                    .toList();
             open.clear();
+            queued.clear();
             Stream.of(connections).filter(Objects::nonNull).forEach(Connection::close);
         }
         cancelled.forEach(proposal -> proposal.future.cancel(false));

@@ -105,6 +105,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     Consumer<P> stateCheck;
 
     Consumer<Object> resultCheck;
+    Consumer<PidSet> sourcesCheck;
     ObjIntConsumer<Object> messageCheck;
 
     private final Context site;
@@ -281,6 +282,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Checks each output when it is read, for the same reason. */
     public void checkResults(Consumer<Object> check) {
         resultCheck = check;
+    }
+
+    /** Checks for each output the processes that it may depend on, as far as this one can tell. */
+    public void checkSources(Consumer<PidSet> check) {
+        sourcesCheck = check;
     }
 
     /** Checks each message, with its round, when it is made. */

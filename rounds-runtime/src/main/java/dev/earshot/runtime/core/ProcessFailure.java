@@ -83,7 +83,8 @@ public final class ProcessFailure extends RuntimeException {
     }
 
     static ProcessFailure of(ProcessContext<?> context, String operation, int round, Throwable cause) {
-        String where = context.self + " of " + context.protocol.name() + " in round " + (round + 1);
+        String where = context.self + " of " + context.protocol.name() + " "
+                + (operation.equals("output") ? StepException.when(operation, round) : "in round " + (round + 1));
         if (cause instanceof UnwritableValueException) {
             return new ProcessFailure(where + " " + cause.getMessage(), "", cause);
         }

@@ -60,6 +60,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final IdlePhases idlePhases = new IdlePhases();
     /** Null unless late members are sidelined. */
     private final SidelinedMembers sidelined;
+    /** Null unless the sources of results are checked. */
+    private final ResultSources sources;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
 
@@ -118,6 +120,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.timer = new RoundTimer(this, context, timing, help);
         this.coordinators = new CoordinatorLookup(context, host, order);
         this.sidelined = context.sidelining == null ? null : new SidelinedMembers(this, context, help);
+        this.sources = context.sourcesCheck == null ? null : new ResultSources(context.self, context.n);
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -128,6 +131,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Resets it for another instance. */
     void clear() {
         inbox.clear();
+        if (sources != null) {
+            sources.clear();
+        }
         if (later != null) {
             later.clear();
         }
@@ -294,6 +300,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 running = NONE;
             }
         }
+        if (sources != null) {
+            sources.add(context.self.index(), round);
+        }
         kind = order.place(round);
         timing.resumed(now);
         announce = !isSynchronous();
@@ -307,6 +316,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     void message(int from, int round, SenderStatus progress, Object payload) {
+        if (sources != null) {
+            sources.add(from, round);
+        }
         boolean again = others.isIn(from, round);
         if (pace != null) {
             if (pace.welcomes(from, round, now) && outbound.has(current)) {
@@ -945,6 +957,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         if (present && context.resultCheck != null) {
             context.resultCheck.accept(output.get());
+        }
+        if (present && sources != null) {
+            context.sourcesCheck.accept(sources.get());
         }
         running = NONE;
         if (present) {

@@ -232,6 +232,11 @@ public final class Identity {
         return has(IdentityKeys.STATE);
     }
 
+    /** Whether the fixed runs of the algorithm have ended in time, and repeat. */
+    public boolean hasBehaviour() {
+        return has(IdentityKeys.BEHAVIOUR);
+    }
+
     int revision() {
         return revision;
     }

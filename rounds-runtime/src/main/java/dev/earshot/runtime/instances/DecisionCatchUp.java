@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -42,7 +43,7 @@ public final class DecisionCatchUp {
 
     private final PidSet peers;
     private final boolean tells;
-    private final boolean needsMajority;
+    private final BooleanSupplier needsMajority;
     private final InstanceHistory history;
     private final OpenInstances<?> undecided;
     private final PeerPort host;
@@ -59,7 +60,10 @@ public final class DecisionCatchUp {
     private long nextSample = Long.MIN_VALUE;
     private final AscendingResults pages = new AscendingResults();
 
-    private boolean asks;
+    /** What a peer has heard of and the member lacks, as long as the peers send results up to there. */
+    private InstanceSet owed = InstanceSet.exact();
+
+    private boolean getsOwed;
     private long nextQuestion = Long.MIN_VALUE;
     private long waitingSince;
     private int runsAsked;
@@ -80,7 +84,7 @@ public final class DecisionCatchUp {
     public DecisionCatchUp(
             PidSet peers,
             boolean tells,
-            boolean needsMajority,
+            BooleanSupplier needsMajority,
             InstanceHistory history,
             OpenInstances<?> undecided,
             PeerPort host) {
@@ -92,9 +96,15 @@ public final class DecisionCatchUp {
         this.host = host;
     }
 
-    /** Until this is called, the member asks only while it is learning. */
-    public void start() {
-        asks = true;
+    /** Asks at once, and again until the peers have no further result of these instances. */
+    void fetch(InstanceSet lacking) {
+        owed.addAll(lacking);
+        getsOwed = true;
+        nextQuestion = Long.MIN_VALUE;
+    }
+
+    boolean isFetching() {
+        return owed.runs() > 0;
     }
 
     public void receive(int from, CatchUpMessage part) {
@@ -115,6 +125,7 @@ public final class DecisionCatchUp {
                 answered = true;
             } else if (it.part() instanceof CatchUpMessage.Result result && tells && result.value() != null) {
                 answering.put(it.from(), now);
+                getsOwed |= result.instance() <= owed.highest();
                 waitingSince = answers.containsKey(it.from()) ? waitingSince : now;
                 if (history.learning) {
                     pages.add(it.from(), result.instance(), result.value());
@@ -131,10 +142,12 @@ public final class DecisionCatchUp {
         if (due) {
             ask(now);
         }
-        if (peers.isEmpty() ? due && asks : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
+        if (peers.isEmpty() ? due : !answers.isEmpty() && !awaitsAnswer(suspected, now)) {
             boolean mayHaveMore = learnPages();
             settle(now);
-            if (mayHaveMore) {
+            owed = getsOwed ? owed.and(history.missing()) : InstanceSet.exact();
+            getsOwed = false;
+            if (mayHaveMore || isFetching()) {
                 ask(now);
             }
         }
@@ -175,7 +188,7 @@ public final class DecisionCatchUp {
         // a question that overtakes an answer would queue the same results again
         answering.values().removeIf(since -> now - since >= SECOND);
         for (Pid peer : peers) {
-            if ((asks || history.learning)
+            if ((history.group == 0 || history.learning || isFetching())
                     && host.isLinked(peer.index())
                     && answering.putIfAbsent(peer.index(), now) == null) {
                 send(peer.index(), new CatchUpMessage.Question(history.missing()));
@@ -274,7 +287,7 @@ public final class DecisionCatchUp {
 
     /** The instances from which some members are barred who, with the silent ones, are enough to decide. */
     private InstanceSet barredAtQuorum() {
-        int fewest = needsMajority ? Math.max(1, answers.size() - (peers.size() - 2) / 2) : 1;
+        int fewest = needsMajority.getAsBoolean() ? Math.max(1, answers.size() - (peers.size() - 2) / 2) : 1;
         InstanceSet[] atMoreThan = new InstanceSet[fewest];
         Arrays.setAll(atMoreThan, count -> InstanceSet.exact());
         List<InstanceSet> bars = new ArrayList<>(List.of(unlearned()));
@@ -299,15 +312,16 @@ public final class DecisionCatchUp {
             floor = Math.min(floor, answer.floor());
         }
         unused = unused.without(barredAtQuorum());
-        history.doubted = unheld.without(unused);
+        InstanceSet doubted = unheld.without(unused);
         if (!tells) {
             // a peer that still runs such an instance may never finish, and could not tell its result
-            answers.values().forEach(answer -> history.doubted.addAll(missing.and(answer.forgotten())));
+            answers.values().forEach(answer -> doubted.addAll(missing.and(answer.forgotten())));
         }
+        history.doubt(doubted);
         if (answers.size() == peers.size()) {
             history.giveUpDoubted();
         }
-        if (needsMajority ? 2 * answers.size() >= peers.size() : answers.size() == peers.size()) {
+        if (needsMajority.getAsBoolean() ? 2 * answers.size() >= peers.size() : answers.size() == peers.size()) {
             InstanceSet open = history.missing().without(unused);
             history.checked = Math.max(history.checked, open.runs() == 0 ? floor : Math.min(floor, open.first(0) - 1));
         }

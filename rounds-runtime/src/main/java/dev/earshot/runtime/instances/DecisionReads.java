@@ -3,6 +3,7 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.instances.InstanceLookups.Findings;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.InstanceState.Kind;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 public final class DecisionReads {
     private final int n;
     private final boolean tells;
-    private final boolean needsMajority;
+    private final BooleanSupplier needsMajority;
     private final InstanceLookups lookups;
     private final GroupHistories histories;
     private final PeerPort port;
@@ -25,7 +26,7 @@ public final class DecisionReads {
     public DecisionReads(
             int n,
             boolean tells,
-            boolean needsMajority,
+            BooleanSupplier needsMajority,
             InstanceLookups lookups,
             GroupHistories histories,
             PeerPort port) {
@@ -38,7 +39,7 @@ public final class DecisionReads {
     }
 
     /**
-     * Reads an instance. If it has never started here, a peer's result is also learned.
+     * Reads an instance. If it does not run here, a peer's result is also learned.
      *
      * @param reader gets one state, at once or in a later turn: a result that is durable at some member; else that too
      *     few have answered; else that the instance is gone, if it is at any member; else the state here
@@ -86,7 +87,7 @@ public final class DecisionReads {
             return !tells || lookups.owingAnswers(found).isEmpty();
         }
         int unused = found.count(Kind.UNUSED) + (own == Kind.UNUSED ? 1 : 0);
-        return haveAllAnswered(found) || (2 * unused > n && needsMajority);
+        return haveAllAnswered(found) || (2 * unused > n && needsMajority.getAsBoolean());
     }
 
     private static boolean isGone(Kind own, Findings found) {

@@ -12,18 +12,24 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
- * The histories of a member's groups. Group 0 can catch up at any time. The others do so only in a new incarnation, a
- * few at a time, so that an idle group costs no time.
+ * The histories of a member's groups. Group 0 asks its peers for missed results all the time. The others ask only in
+ * a new incarnation, or if the {@link PeerSurvey} shows that they are behind, and a few at a time.
  */
 public final class GroupHistories {
     private static final int MOST_LEARNING = 8;
+
+    /** The member lacks the results of the first and the last instance, and maybe of others between them. */
+    public record Gap(int group, long first, long last) {}
 
     private final IntFunction<MemberMachine<?>> machines;
     private final int retained;
@@ -31,12 +37,20 @@ public final class GroupHistories {
     private final NavigableMap<Integer, InstanceHistory> histories = new TreeMap<>();
     private final Map<Integer, DecisionCatchUp> catchUps = new HashMap<>();
     private final InstanceHistory first;
-    private final DecisionCatchUp firstCatchUp;
 
     /** The groups above 0 that are learning, and those with a message for their next tick. */
     private final SortedSet<Integer> learning = new TreeSet<>();
 
     private final SortedSet<Integer> addressed = new TreeSet<>();
+
+    /** The groups that fetch what a peer has heard of, and those that may have a gap to report. */
+    private final SortedSet<Integer> behind = new TreeSet<>();
+
+    private final NavigableSet<Integer> withGap = new TreeSet<>();
+    private final PeerSurvey survey;
+
+    /** Whether it has fetched, once since its start, what each peer had. */
+    private boolean hasCaughtUp;
 
     /** Covers what each group has heard of, in few enough runs for a hello. */
     private final InstanceSet heard = new InstanceSet();
@@ -45,16 +59,18 @@ public final class GroupHistories {
 
     /** @param retained how many results a group has in memory */
     public GroupHistories(
+            PidSet peers,
+            int groups,
+            PeerPort port,
             IntFunction<MemberMachine<?>> machines,
             int retained,
             Function<InstanceHistory, DecisionCatchUp> newCatchUp) {
+        this.survey = new PeerSurvey(peers, groups > 1, port);
         this.machines = machines;
         this.retained = retained;
         this.newCatchUp = newCatchUp;
         this.first = new InstanceHistory(0, () -> machines.apply(0), retained);
-        this.firstCatchUp = newCatchUp.apply(first);
         histories.put(0, first);
-        catchUps.put(0, firstCatchUp);
     }
 
     public InstanceHistory of(int group) {
@@ -129,9 +145,21 @@ public final class GroupHistories {
         }
     }
 
-    /** From now on the member asks its peers for all results of group 0 that it has missed. */
-    public void learnMissed() {
-        firstCatchUp.start();
+    /** Whether it is fetching, after its start, the results that it has missed. */
+    public boolean isCatchingUp(PidSet suspected) {
+        return !hasCaughtUp && (!behind.isEmpty() || survey.awaitsPeer(suspected));
+    }
+
+    /** Takes missed instances of one group that were not reported yet, and whose results no peer will tell. */
+    public Optional<Gap> takeGap() {
+        while (!withGap.isEmpty()) {
+            int group = withGap.pollFirst();
+            InstanceSet lost = of(group).takeGap();
+            if (lost.runs() > 0) {
+                return Optional.of(new Gap(group, lost.first(0), lost.highest()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether a peer may still be able to tell the result of a barred instance of some group. */
@@ -172,32 +200,60 @@ public final class GroupHistories {
         return new BarMessage.Page(incarnation, firstGroup, 0, page);
     }
 
+    /** A peer names the instances that it has heard of. */
+    public void receive(int from, BarMessage.Page page) {
+        survey.received(from, page);
+        for (int group : page.heard().groups()) {
+            InstanceSet lacking =
+                    page.heard().of(group).and(of(group).missing()).without(of(group).barred);
+            if (lacking.runs() > 0) {
+                catchUp(group).fetch(lacking);
+                behind.add(group);
+            }
+        }
+    }
+
     public void receive(int from, CatchUpMessage message) {
         if (message instanceof CatchUpMessage.InGroup wrapped) {
             addressed.add(wrapped.group());
             catchUp(wrapped.group()).receive(from, wrapped.message());
         } else {
-            firstCatchUp.receive(from, message);
+            catchUp(0).receive(from, message);
         }
     }
 
     /** Call this after the proposals of a turn, so that learned instances take no place from them. */
     public void tick(PidSet suspected, long now) {
-        firstCatchUp.tick(suspected, now);
-        if (addressed.isEmpty() && learning.isEmpty()) {
-            return;
+        tick(0, suspected, now);
+        if (!addressed.isEmpty() || !learning.isEmpty() || !behind.isEmpty()) {
+            addressed.forEach(group -> tick(group, suspected, now));
+            addressed.clear();
+            tickSome(learning, group -> of(group).learning, suspected, now);
+            tickSome(behind, group -> catchUp(group).isFetching(), suspected, now);
         }
-        addressed.forEach(group -> catchUp(group).tick(suspected, now));
-        addressed.clear();
+        if (behind.isEmpty()) {
+            hasCaughtUp |= survey.isComplete();
+            survey.request(now);
+        }
+    }
+
+    private void tickSome(SortedSet<Integer> groups, IntPredicate stays, PidSet suspected, long now) {
         int places = MOST_LEARNING;
-        for (Iterator<Integer> groups = learning.iterator(); places > 0 && groups.hasNext(); ) {
-            int group = groups.next();
-            catchUp(group).tick(suspected, now);
-            if (of(group).learning) {
+        for (Iterator<Integer> all = groups.iterator(); places > 0 && all.hasNext(); ) {
+            int group = all.next();
+            tick(group, suspected, now);
+            if (stays.test(group)) {
                 places--;
             } else {
-                groups.remove();
+                all.remove();
             }
+        }
+    }
+
+    private void tick(int group, PidSet suspected, long now) {
+        catchUp(group).tick(suspected, now);
+        if (of(group).hasGap()) {
+            withGap.add(group);
         }
     }
 }

@@ -19,8 +19,8 @@ public final class InstanceHistory {
      */
     private static final int MOST_RUNS = 12_288;
 
-    /** The instances that have started here, were learned, or are lost at all peers. */
-    final InstanceSet known = InstanceSet.exact();
+    /** The instances that run here, have had a result here, or are lost at all peers. */
+    InstanceSet known = InstanceSet.exact();
 
     /** It takes no part in these. They are missing like any others until it has learned their results. */
     final InstanceSet barred = InstanceSet.exact();
@@ -36,6 +36,14 @@ public final class InstanceHistory {
 
     /** The barred instances that are known only because they were lost at all peers. */
     private InstanceSet givenUp = InstanceSet.exact();
+
+    /** The instances that were ever doubted, and those of them that no subscriber has been told of. */
+    private final InstanceSet everDoubted = InstanceSet.exact();
+
+    private InstanceSet gap = InstanceSet.exact();
+
+    /** The step of this member has failed in these, so they are lost unless it learns their results. */
+    private final InstanceSet failed = InstanceSet.exact();
 
     /** Undecided here, and long since left by a peer. */
     InstanceSet stalled = InstanceSet.exact();
@@ -58,6 +66,37 @@ public final class InstanceHistory {
     int coarsen() {
         return known.coarsen(missing().runs() > MOST_RUNS ? MOST_RUNS : MOST_RUNS + retained)
                 .runs();
+    }
+
+    /** The peers that have answered last cannot tell the results of these missing instances. */
+    void doubt(InstanceSet instances) {
+        doubted = instances;
+        gap.addAll(instances.without(everDoubted));
+        gap.coarsen(MOST_RUNS);
+        everDoubted.addAll(instances);
+        everDoubted.coarsen(MOST_RUNS);
+    }
+
+    boolean hasGap() {
+        return gap.runs() > 0;
+    }
+
+    /** The lost instances that the member has missed since the last call, unless their results are given up anyway. */
+    InstanceSet takeGap() {
+        InstanceSet taken =
+                gap.without(InstanceSet.upTo(machine.get().pastResults().givenUpTo()));
+        gap = InstanceSet.exact();
+        return lostOf(taken);
+    }
+
+    /** The member has left the instance without a result. The others may decide it, so it is missing again. */
+    public void left(long instance, boolean hasFailed) {
+        if (hasFailed) {
+            failed.add(instance, instance);
+            failed.coarsen(MOST_RUNS);
+        }
+        known = known.without(InstanceSet.exact(instance, instance));
+        checked = Math.min(checked, instance - 1);
     }
 
     /** All peers have answered, so nobody is asked for the doubted instances again. */
@@ -150,7 +189,8 @@ public final class InstanceHistory {
 
     /** Runs that cover the lost ones of these instances. Each run begins and ends with a lost instance. */
     public InstanceSet lostOf(InstanceSet instances) {
-        InstanceSet used = instances.without(instances.without(known).without(doubted));
+        InstanceSet used =
+                instances.without(instances.without(known).without(doubted).without(failed));
         InstanceSet lost = InstanceSet.exact();
         for (int run = 0; run < used.runs(); run++) {
             long low = used.first(run);

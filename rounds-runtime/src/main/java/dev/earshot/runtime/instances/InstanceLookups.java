@@ -43,6 +43,7 @@ public final class InstanceLookups {
     private final OpenInstances<?> undecided;
     private final IntFunction<MemberMachine<?>> machines;
     private final PeerPort port;
+    private final Predicate<InstanceId> awaitsRoom;
     private final Map<Long, Lookup> open = new LinkedHashMap<>();
     private PidSet suspected = PidSet.empty();
     private long nextTicket;
@@ -50,6 +51,7 @@ public final class InstanceLookups {
 
     /**
      * @param tells whether the result of one process stands for all
+     * @param awaitsRoom whether only a lack of room has kept the member out of an instance
      * @param firstTicket is random, since a late answer to a question of an earlier start must match no lookup
      */
     public InstanceLookups(
@@ -58,6 +60,7 @@ public final class InstanceLookups {
             OpenInstances<?> undecided,
             IntFunction<MemberMachine<?>> machines,
             PeerPort port,
+            Predicate<InstanceId> awaitsRoom,
             long firstTicket) {
         this.nextTicket = firstTicket;
         this.peers = peers;
@@ -65,6 +68,7 @@ public final class InstanceLookups {
         this.undecided = undecided;
         this.machines = machines;
         this.port = port;
+        this.awaitsRoom = awaitsRoom;
     }
 
     /** The number of lookups that have not ended. */
@@ -142,7 +146,11 @@ public final class InstanceLookups {
     }
 
     private void answer(int to, LookupMessage.Question question) {
-        InstanceState state = stateOf(new InstanceId(question.group(), question.instance()));
+        InstanceId name = new InstanceId(question.group(), question.instance());
+        InstanceState state = stateOf(name);
+        if (state.kind() == Kind.UNUSED && awaitsRoom.test(name)) {
+            state = InstanceState.of(Kind.RUNNING);
+        }
         boolean withheld = state.kind() == Kind.DECIDED && !tells;
         if (withheld || !port.send(to, new LookupMessage.Answer(question.ticket(), state))) {
             port.send(to, new LookupMessage.Answer(question.ticket(), InstanceState.of(Kind.GONE)));

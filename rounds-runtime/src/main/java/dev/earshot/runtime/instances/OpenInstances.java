@@ -3,34 +3,31 @@ package dev.earshot.runtime.instances;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.specs.RoundProcess;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The undecided instances of a member, and the back-pressure that bounds them: a member has {@code most} places, and as
- * many in reserve.
+ * many in reserve. Members that are full of different instances must meet in some, so the reserve is for low numbers.
  */
 public final class OpenInstances<P extends RoundProcess<?, ?>> {
-    private static final Comparator<InstanceId> IN_ORDER =
-            Comparator.comparingLong(InstanceId::instance).thenComparingInt(InstanceId::group);
-
     /** A deserted instance gives way to a new one after this many nanoseconds. */
     private static final long HOPE = 2_000_000_000;
 
     private final Map<InstanceId, UndecidedInstance<P>> undecided = new LinkedHashMap<>();
+    private final NavigableSet<InstanceId> names = new TreeSet<>();
     private final int most;
     private final PeerQuotas quotas;
     private final OrphanedInstances orphans;
     private final IntFunction<MemberMachine<P>> machines;
     private long lastCleared;
-    private long lastEvicted;
-
-    /** Null until it is computed. */
-    private @Nullable InstanceId lowest;
+    private long lastOverdraft;
+    private long places;
 
     public OpenInstances(int n, int most, OrphanedInstances orphans, IntFunction<MemberMachine<P>> machines, long now) {
         this.most = most;
@@ -38,7 +35,8 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
         this.orphans = orphans;
         this.machines = machines;
         this.lastCleared = now;
-        this.lastEvicted = now;
+        this.lastOverdraft = now;
+        this.places = 2L * most;
     }
 
     public @Nullable UndecidedInstance<P> get(InstanceId name) {
@@ -54,8 +52,13 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
         return undecided.size();
     }
 
+    /** The most instances that proposals may have opened at once. */
+    public long places() {
+        return places;
+    }
+
     /** Whether only the reserve has places. */
-    boolean isFull() {
+    public boolean isFull() {
         return undecided.size() >= most;
     }
 
@@ -70,14 +73,14 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     public void add(UndecidedInstance<P> it) {
         quotas.opened(it.origin, it.name.instance());
         undecided.put(it.name, it);
-        lowest = null;
+        names.add(it.name);
     }
 
     /** Returns whether the instance was open. */
     public boolean remove(UndecidedInstance<P> it) {
         quotas.closed(it.origin);
         orphans.remove(it.name);
-        lowest = null;
+        names.remove(it.name);
         return undecided.remove(it.name, it);
     }
 
@@ -87,9 +90,12 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * A member that is full must not stay so for ever. Old instances that others have left or lack give way to later proposals.
-     * And an instance below all of its own gets a place of the reserve: members that are full of different instances
-     * then meet in the lowest. If the reserve is full too, the highest instance gives way to a later try.
+     * Whether a proposal may open the instance. With k places of the reserve left, it must be among the k lowest instances.
+     * So a series of low numbers takes at most half of those places, and leaves the rest to still lower ones.
+     *
+     * <p>A member that is full must not stay so for ever. Old instances that others have left or lack give way to later
+     * proposals. If the reserve is full too, the member adds a place for a new lowest instance now and then, unless it is
+     * cut off. Abandoning another instance instead could leave that one undecided for good.
      */
     public boolean hasRoom(InstanceId name, boolean admitted, long now) {
         if (undecided.size() < most) {
@@ -108,24 +114,28 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
                 }
             }
         }
-        lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
-        if (IN_ORDER.compare(name, lowest) >= 0) {
-            return false;
-        }
-        if (undecided.size() < 2L * most) {
-            return true;
-        }
-        if (now - lastEvicted > HOPE) {
-            evictHighest(now);
-        }
-        return false;
+        long left = 2L * most - undecided.size();
+        return left > 0 ? isAmongLowest(name, left) : isAmongLowest(name, 1) && overdraws(now);
     }
 
-    private void evictHighest(long now) {
-        UndecidedInstance<P> highest = Collections.max(values(), Comparator.comparing(it -> it.name, IN_ORDER));
-        lastEvicted = now;
-        if (now - highest.since > HOPE) {
-            machines.apply(highest.name.group()).abandon(highest.name.instance());
+    private boolean isAmongLowest(InstanceId name, long count) {
+        if (names.higher(name) == null) {
+            return false;
         }
+        Iterator<InstanceId> lower = names.headSet(name).iterator();
+        long rank = 0;
+        for (; rank < count && lower.hasNext(); rank++) {
+            lower.next();
+        }
+        return rank < count;
+    }
+
+    private boolean overdraws(long now) {
+        if (now - lastOverdraft <= HOPE || orphans.isCutOff()) {
+            return false;
+        }
+        lastOverdraft = now;
+        places = Math.max(places, undecided.size() + 1L);
+        return true;
     }
 }

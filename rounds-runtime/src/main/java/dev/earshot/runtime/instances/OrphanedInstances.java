@@ -55,6 +55,10 @@ public final class OrphanedInstances {
         cutOff = 2 * silent.size() > peers.size();
     }
 
+    boolean isCutOff() {
+        return cutOff;
+    }
+
     /** Whether some peer has not shown that it has the instance, though it has long been in reach. */
     boolean isHopeless(InstanceId name, long now) {
         PidSet heard = joined.get(name);

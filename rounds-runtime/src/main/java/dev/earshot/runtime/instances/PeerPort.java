@@ -13,7 +13,7 @@ public interface PeerPort {
     /** Whether the peer has been sent so much, since it was heard, that further bulk could overflow its intake. */
     boolean isBusy(int peer);
 
-    /** Takes over a peer's result of an instance that has never started here. That is no vote. */
+    /** Takes over a peer's result of an instance that does not run here. That is no vote. */
     void learn(int from, InstanceId name, Object result);
 
     /** Whether some peer was silent at this time or later. */

@@ -31,6 +31,9 @@ public final class UndecidedInstance<P extends RoundProcess<?, ?>> implements In
     public final long since;
     public final List<Consumer<Reply>> askers = new ArrayList<>(1);
 
+    /** Whether its number had been used when the member was admitted, so that it never ran. */
+    public boolean isVoid;
+
     /** The process from which the input came. */
     final int origin;
 

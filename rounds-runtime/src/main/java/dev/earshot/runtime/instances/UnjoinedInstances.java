@@ -9,8 +9,8 @@ import dev.earshot.specs.PidSet;
  *
  * <p>The member abandons such an instance: it sends nothing in it again, and never starts its number again. To the
  * algorithm the process has crashed in that instance, which every proof allows for. But the instance then has one
- * process fewer, so silence is not enough. A peer must say that it has not started the instance, after a time in which
- * a majority was in reach and no backlog was being decided.
+ * process fewer, so silence is not enough. A peer must say that it has neither started the instance nor lacked the room
+ * for it, after a time in which a majority was in reach and no backlog was being decided.
  */
 public final class UnjoinedInstances {
     private static final long SECOND = 1_000_000_000;

@@ -463,7 +463,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Takes over another process's result of an instance that has never started here. Outputs must agree.
+     * Takes over another process's result of an instance that does not run here. Outputs must agree.
      *
      * @hidden
      */

@@ -60,7 +60,7 @@ final class FrameInbox {
             groups.receive(from, messages);
         } else if (part instanceof Frame.Input input) {
             groups.receive(from, input);
-        } else if (part instanceof BarMessage.Page page) {
+        } else if (part instanceof BarMessage.Page page && !groups.isAdmitted()) {
             links.page(from, page);
             admitGroups();
         } else if (groups.isAdmitted()) {
@@ -73,6 +73,8 @@ final class FrameInbox {
             groups.histories.receive(from, recap);
         } else if (part instanceof LookupMessage lookup) {
             groups.lookups.receive(from, lookup);
+        } else if (part instanceof BarMessage.Page page) {
+            groups.histories.receive(from, page);
         } else if (part instanceof BarMessage.Request request) {
             groups.send(from, groups.histories.page(links.incarnationOf(from), request.firstGroup()));
         }

@@ -6,6 +6,8 @@ import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.sampling.PartitionedRuns;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
 
     private final Class<?> values;
     private @Nullable JournalCodecs codecs;
+    private @Nullable Boolean hasMinorityRun;
 
     /**
      * For this many groups of the same n members.
@@ -74,9 +77,19 @@ public final class GroupDefinition<P extends RoundProcess<?, ?>> {
         return codecs;
     }
 
-    /** Whether an instance that a majority has not started is taken to have no result, by reads and by catching up. */
-    boolean decidesByMajority() {
-        return readQuorum == null ? protocol.spec().claimsMajority() : readQuorum == ReadQuorum.MAJORITY;
+    /** Whether some partitioned run of this group gives a minority a result. All members execute the same runs. */
+    boolean hasMinorityRun() {
+        if (hasMinorityRun == null) {
+            Protocol<P> claiming = protocol.withClaims(spec -> {
+                spec.include(protocol.spec(), any -> true);
+                spec.decidesByMajority();
+            });
+            // without that entry, the algorithm may hang on made-up inputs
+            hasMinorityRun = wire.own().hasBehaviour()
+                    && PartitionedRuns.search(size -> size == n ? List.of(claiming) : List.of(), () -> false)
+                            .isPresent();
+        }
+        return hasMinorityRun;
     }
 
     /** The binary form of frames, requests and replies. */

@@ -12,9 +12,11 @@ import dev.earshot.runtime.instances.InstanceLookups;
 import dev.earshot.runtime.instances.OpenInstances;
 import dev.earshot.runtime.instances.OrphanedInstances;
 import dev.earshot.runtime.instances.PeerPort;
+import dev.earshot.runtime.instances.RefusedProposals;
 import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.UndecidedInstance;
 import dev.earshot.runtime.instances.UnjoinedInstances;
+import dev.earshot.runtime.instances.WaitingProposals;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
@@ -68,6 +71,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final SharedInputs shared;
     private final OrphanedInstances orphans;
     private final UnjoinedInstances unjoined;
+    private final WaitingProposals waiting;
+    private final RefusedProposals refused;
     private final DecisionReads reads;
     /** The reads that wait for the admission. */
     private final List<Runnable> earlyReads = new ArrayList<>();
@@ -106,6 +111,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             Probe<P> probe,
             Notices notices,
             NodeAssertions invariants,
+            BooleanSupplier needsMajority,
             long seed,
             long firstTicket,
             long now,
@@ -122,15 +128,17 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
         // catching up and reading take the word of one peer
         this.tells = context.tells() && !blueprint.protocol.isAltered();
-        boolean needsMajority = blueprint.decidesByMajority();
         this.histories = new GroupHistories(
+                peers,
+                count,
+                this,
                 this::machine,
                 share(count, settings.retained(false)),
                 history -> new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this));
-        if (settings.sharesInputs()) {
-            histories.learnMissed();
-        }
-        this.lookups = new InstanceLookups(peers, tells, undecided, this::machine, this, firstTicket);
+        this.waiting = new WaitingProposals(settings.mostInstances());
+        this.refused = new RefusedProposals(now);
+        this.lookups = new InstanceLookups(
+                peers, tells, undecided, this::machine, this, it -> waiting.has(it) || refused.has(it), firstTicket);
         this.reads = new DecisionReads(context.n(), tells, needsMajority, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
@@ -250,6 +258,10 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         return isBarred && !tells;
     }
 
+    boolean isCatchingUp() {
+        return admitted && histories.isCatchingUp(suspected);
+    }
+
     boolean isAdmitted() {
         return admitted;
     }
@@ -271,6 +283,34 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     private void propose(int group, long instance, Object input, Consumer<Reply> asker, int origin) {
         InstanceId name = new InstanceId(group, instance);
+        if (!take(name, input, asker, origin)) {
+            refuse(name, asker);
+        }
+    }
+
+    /** The same for a client. If the member is full, the proposal waits for its turn. */
+    void enqueue(int group, long instance, Object input, Consumer<Reply> client) {
+        InstanceId name = new InstanceId(group, instance);
+        boolean overtakes = !waiting.isEmpty() && undecided.get(name) == null && !isOver(name);
+        if ((overtakes || !take(name, input, client, settings.self()))
+                && !waiting.add(new WaitingProposals.Proposal(name, input, client))) {
+            refuse(name, client);
+        }
+    }
+
+    private void refuse(InstanceId name, Consumer<Reply> asker) {
+        refused.add(name);
+        if (asker != null) {
+            asker.accept(new Reply(name.group(), name.instance(), Reply.Kind.BUSY, 0, null));
+        }
+    }
+
+    private boolean isOver(InstanceId name) {
+        return isAdmitted() && machine(name.group()).hasUsed(name.instance());
+    }
+
+    /** Returns false, and does nothing, if there is no room for the proposal. */
+    private boolean take(InstanceId name, Object input, Consumer<Reply> asker, int origin) {
         orphans.remove(name);
         UndecidedInstance<P> it = undecided.get(name);
         if (it != null) {
@@ -279,23 +319,26 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
                 // an instance from the journal has had no input to offer
                 share(it, input);
             }
-            return;
+            return true;
         }
-        boolean over = isAdmitted() && machine(group).hasUsed(instance);
-        boolean hasQuota =
-                settings.sharesInputs() && origin != settings.self() && undecided.hasRoomFor(origin, instance);
-        if (!over && (hasQuota || undecided.hasRoom(name, isAdmitted(), now))) {
-            it = open(name, input, origin);
-            invariants.proposalOpens(undecided.size(), 2L * settings.mostInstances());
-            it.ask(asker);
-            if (isAdmitted()) {
-                start(it);
+        if (isOver(name)) {
+            if (asker != null) {
+                answerUsed(name, asker);
             }
-        } else if (asker != null && over) {
-            answerUsed(name, asker);
-        } else if (asker != null) {
-            asker.accept(new Reply(group, instance, Reply.Kind.BUSY, 0, null));
+            return true;
         }
+        boolean hasQuota =
+                settings.sharesInputs() && origin != settings.self() && undecided.hasRoomFor(origin, name.instance());
+        if (!hasQuota && !undecided.hasRoom(name, isAdmitted(), now)) {
+            return false;
+        }
+        it = open(name, input, origin);
+        invariants.proposalOpens(undecided.size(), undecided.places());
+        it.ask(asker);
+        if (isAdmitted()) {
+            start(it);
+        }
+        return true;
     }
 
     /** Answers a proposal in an instance that cannot start. If that is barred, a peer may have the result. */
@@ -357,6 +400,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (machine.hasUsed(it.name.instance())) {
             List<Consumer<Reply>> askers = List.copyOf(it.askers);
             it.askers.clear();
+            it.isVoid = true;
             it.absent(machine.self());
             askers.forEach(asker -> answerUsed(it.name, asker));
             return;
@@ -414,6 +458,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** The asker is gone. */
     void forget(Consumer<Reply> asker) {
         undecided.values().forEach(it -> it.askers.remove(asker));
+        waiting.forget(asker);
     }
 
     void receive(int from, Frame.Messages messages) {
@@ -437,6 +482,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
 
     /** Lets timers run out. Returns whether messages or outcomes wait for a flush. */
     boolean tick() {
+        refused.tick(now);
+        waiting.offer(it -> take(it.name(), it.input(), it.client(), settings.self()));
         if (isAdmitted()) {
             askPeers();
         }
@@ -485,7 +532,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
             // injected faults hold back messages and starts
             invariants.groupHolds(
                     machine.live(),
-                    Math.max(Math.max(mostLive(), 2L * settings.mostInstances()), recovered),
+                    Math.max(Math.max(mostLive(), undecided.places()), recovered),
                     faults == null ? machine.held() : 0,
                     mostLive());
             if (machine.live() == 0 && machine.nextTick() == Long.MAX_VALUE) {
@@ -496,7 +543,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (isAdmitted() && faults == null) {
             invariants.turnEnds(undecided.size(), live);
         }
-        return next;
+        return waiting.isEmpty() || undecided.isFull() ? next : now;
     }
 
     /** The groups that have been used. */
@@ -561,6 +608,8 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (reply.isResult()) {
             invariants.resultLeaves(reply.instance());
             unjoined.decided(it, now);
+        } else if (!it.isVoid) {
+            histories.of(it.name.group()).left(it.name.instance(), reply.kind() == Reply.Kind.FAILED);
         }
         told.accept(reply, now - it.since);
     }

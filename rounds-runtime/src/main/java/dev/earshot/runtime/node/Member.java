@@ -107,8 +107,9 @@ public final class Member<I, O> implements AutoCloseable {
 
     /**
      * Its results. A subscriber gets those that are remembered, also from before a restart, and each new
-     * one. They are not in the order of their numbers, and instances in which it took no part may be missing. A subscriber
-     * that falls too far behind gets an error.
+     * one, not in the order of their numbers. The member fetches the results of the instances that it has missed. If no
+     * peer can tell them, the subscriptions end with a {@link NoResultException}, or the next one if there is none. A
+     * subscriber that falls too far behind gets an error too.
      */
     @SuppressWarnings("unchecked")
     public Flow.Publisher<Decision<O>> decisions() {

@@ -218,7 +218,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         statuses.sample(now);
         long next = now - pausedUntil < 0 ? pausedUntil : machine.finish();
         clients.flush();
-        return subscribers.catchUp() ? Math.min(next, now() + ResultBacklog.POLL_NANOS) : next;
+        return subscribers.catchUp(machine) ? Math.min(next, now() + ResultBacklog.POLL_NANOS) : next;
     }
 
     @Override

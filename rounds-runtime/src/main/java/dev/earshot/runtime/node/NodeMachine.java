@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.instances.GroupHistories;
 import dev.earshot.runtime.instances.InputWarnings;
 import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.instances.InstanceId;
@@ -138,8 +139,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.marks = Optional.ofNullable(disk)
                 .flatMap(it -> it.folder().map(folder -> new FolderMarks(folder, it::perform, this::position)));
         long mark = isNew ? 0 : AdmissionState.read(note).mark();
+        MajorityReliance majority = new MajorityReliance(blueprint, context, notices);
         this.standing = new JournalStanding(
-                blueprint.protocol.spec().claimsMajority(),
+                majority.getAsBoolean(),
                 context.believesOneTeller(),
                 doubtAtStart(settings.founding(), mark),
                 mark);
@@ -178,6 +180,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 probe,
                 notices,
                 invariants,
+                majority,
                 // the lower half decides the common coin, and is the same at all members
                 probe == null ? random.nextLong() << Integer.SIZE : probe.seed(),
                 random.nextLong(),
@@ -309,6 +312,18 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             groups.propose(input.group(), input.instance(), input.value(), asker);
         } else {
             outbox.add(input.process(), input);
+        }
+    }
+
+    /**
+     * The same for the connection of a client, whose proposals wait if the member is full. The client is to have at most
+     * {@code most-instances} open, and further ones are refused.
+     */
+    public void requestOfClient(Frame.Input input, Consumer<Reply> client) {
+        if (input.process() == self && !isUnconfirmed()) {
+            groups.enqueue(input.group(), input.instance(), input.value(), client);
+        } else {
+            request(input, client);
         }
     }
 
@@ -488,7 +503,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 IntStream.range(0, context.n())
                         .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, time), hint(q, "-")))
                         .toList());
-        return isLearning() ? MemberCondition.LEARNING.shownIn(status, self) : status;
+        return isLearning() || groups.isCatchingUp() ? MemberCondition.LEARNING.shownIn(status, self) : status;
     }
 
     /** The hint of the status about a process, of which the carrier believes this. */
@@ -532,9 +547,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         return groups.isAdmitted() ? Optional.of(groups.histories.of(0)) : Optional.empty();
     }
 
-    /** From now on it asks its peers for the results of group 0 that it has missed, as when it shares inputs. */
-    public void learnMissedResults() {
-        groups.histories.learnMissed();
+    /** Takes missed instances whose results no peer will tell. Each gap is given out once after each start. */
+    public Optional<GroupHistories.Gap> takeGap() {
+        return groups.histories.takeGap();
     }
 
     /** Whether it takes no part in the instance, since an earlier incarnation may have. */

@@ -7,10 +7,11 @@ import org.jspecify.annotations.NullMarked;
  * instance when the read began. A read that lacks the answers for that fails after two seconds.
  *
  * <p>A member without this setting takes {@link #MAJORITY} if its algorithm states {@link
- * dev.earshot.specs.Spec#decidesByMajority}, which the verifier proves, and otherwise {@link #ALL}. Nothing checks the
+ * dev.earshot.specs.Spec#decidesByMajority}, which the verifier proves, and otherwise {@link #ALL}. Nothing proves the
  * setting, so prefer the claim.
  *
- * <p>The setting concerns only the reads and streams of the member that has it, so the members of a group may differ in it.
+ * <p>The setting concerns only the member that has it: its reads, its streams, and whether it rejoins by itself after a
+ * lost journal. So the members of a group may differ in it.
  *
  * <pre>{@code
  * var builder = Member.of(LastVoting<String>::new).values(String.class).readQuorum(ReadQuorum.ALL);
@@ -28,7 +29,7 @@ public enum ReadQuorum {
 
     /**
      * It is also enough that more than half of the members have not started the instance. This is right only if no
-     * process computes a result until a majority has sent a message. The member does not check that, and it is false
+     * process computes a result until a majority has sent a message. The member checks that only in part, and it is false
      * wherever a process can decide alone, as on an abort in two-phase commit.
      */
     MAJORITY

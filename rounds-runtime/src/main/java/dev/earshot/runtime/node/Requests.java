@@ -68,7 +68,7 @@ final class Requests {
                 CompletableFuture<?> taken = inputs.isEmpty()
                         ? CompletableFuture.completedFuture(null)
                         : thread.ask(() -> {
-                            inputs.forEach(input -> machine.request(input, asker));
+                            inputs.forEach(input -> machine.requestOfClient(input, asker));
                             return null;
                         });
                 if (answer != null && tell(client, answer.join()).isDiskHung()) {

@@ -22,6 +22,9 @@ final class Subscribers {
         /** The remembered results that wait for the subscriber enlarge its buffer. */
         int remembered;
 
+        /** Ends the subscription once it has got all that came before; null without a gap. */
+        NoResultException gap;
+
         Subscription(ResultBacklog backlog) {
             this.backlog = backlog;
         }
@@ -49,13 +52,22 @@ final class Subscribers {
         publisher.closeExceptionally(reason);
     }
 
-    /** Gives the subscribers further remembered results. Returns whether one still lacks some. */
-    boolean catchUp() {
+    /** Gives the subscribers further remembered results, and the gaps. Returns whether one still lacks some results. */
+    boolean catchUp(NodeMachine<?> machine) {
+        all.removeIf(it -> !it.publisher.hasSubscribers());
+        if (all.stream().anyMatch(it -> it.gap == null)) {
+            machine.takeGap()
+                    .ifPresent(gap -> all.stream()
+                            .filter(it -> it.gap == null)
+                            .forEach(it -> it.gap = new NoResultException(gap)));
+        }
         boolean isBehind = false;
         for (Subscription it : all) {
-            if (!it.backlog.isEmpty() && it.publisher.hasSubscribers()) {
+            if (!it.backlog.isEmpty()) {
                 it.catchUp();
                 isBehind |= !it.backlog.isEmpty();
+            } else if (it.gap != null && it.publisher.estimateMaximumLag() == 0) {
+                it.publisher.closeExceptionally(it.gap);
             }
         }
         return isBehind;
@@ -63,6 +75,9 @@ final class Subscribers {
 
     void tell(Reply result) {
         all.removeIf(it -> {
+            if (it.gap != null) {
+                return false;
+            }
             it.backlog.skip(result.group(), result.instance());
             int lag = it.publisher.submit(new Decision<>(result.group(), result.instance(), result.value()));
             if (lag > BEHIND + it.remembered) {
@@ -76,8 +91,8 @@ final class Subscribers {
     /** Ends all subscriptions. The reason is null if the member was closed. */
     void end(Throwable reason) {
         for (Subscription it : all) {
-            if (reason != null) {
-                it.publisher.closeExceptionally(reason);
+            if (reason != null || it.gap != null) {
+                it.publisher.closeExceptionally(reason != null ? reason : it.gap);
             } else if (it.backlog.isEmpty()) {
                 it.publisher.close();
             } else {

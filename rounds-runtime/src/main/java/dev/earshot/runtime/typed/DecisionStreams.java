@@ -105,8 +105,11 @@ final class DecisionStreams<O> {
             waiting.forEach(stream -> start(new Reader<>(stream), machine, history));
             waiting.clear();
         }
-        if (readers.stream().anyMatch(Reader::outlivesRestarts)) {
-            machine.learnMissedResults();
+        if (!hasBacklog() && !readers.stream().allMatch(Reader::outlivesRestarts)) {
+            machine.takeGap().ifPresent(gap -> {
+                var failure = new DecisionGapException(member, gap.first(), gap.last());
+                readers.removeIf(reader -> ends(reader.stream, failure, true));
+            });
         }
         readers.removeIf(reader -> reader.outlivesRestarts() && reader.old == null && failIfLost(reader, history));
         checked = history.revision();

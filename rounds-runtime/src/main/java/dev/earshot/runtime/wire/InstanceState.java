@@ -21,7 +21,7 @@ public record InstanceState(Kind kind, @Nullable Object result) {
     public enum Kind {
         /** It has not started the instance, and still may. */
         UNUSED,
-        /** It takes part, and has no durable result. */
+        /** It takes part, or will once it has room, and has no durable result. */
         RUNNING,
         /** It has a durable result. */
         DECIDED,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public enum MemberCondition {
-    /** It is a new incarnation, and its peers may retain results that it lacks. */
+    /** Its peers may retain results from before its start that it lacks. */
     LEARNING(-2),
     /** It has waited for its disk for seconds. */
     DISK_HUNG(-3);

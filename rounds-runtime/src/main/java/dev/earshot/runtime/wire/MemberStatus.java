@@ -47,8 +47,8 @@ public record MemberStatus(
     }
 
     /**
-     * Whether it has lost a journal, and its peers may still retain results from before that it lacks. It takes part in
-     * new instances meanwhile. Do not replace another disk yet.
+     * Whether its peers may still retain results that it has missed before its start, or has lost with a journal. It takes
+     * part in new instances meanwhile. Do not replace another disk yet.
      *
      * @since 0.7.0
      */

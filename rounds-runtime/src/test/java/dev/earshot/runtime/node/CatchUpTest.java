@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.instances.DecisionCatchUp;
+import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.instances.OpenInstances;
 import dev.earshot.runtime.instances.OrphanedInstances;
+import dev.earshot.runtime.instances.PeerPort;
 import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
@@ -28,6 +30,33 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CatchUpTest {
+    private static final PeerPort UNLINKED = new PeerPort() {
+        @Override
+        public boolean isLinked(int peer) {
+            return false;
+        }
+
+        @Override
+        public boolean send(int to, Frame.Part part) {
+            throw new AssertionError(part);
+        }
+
+        @Override
+        public boolean isBusy(int peer) {
+            return false;
+        }
+
+        @Override
+        public void learn(int from, InstanceId name, Object result) {
+            throw new AssertionError(name);
+        }
+
+        @Override
+        public boolean hadSilentPeerSince(long time) {
+            return false;
+        }
+    };
+
     private ScriptedGroup group = sharing(64, 8);
 
     private static ScriptedGroup sharing(int results, int mostInstances) {
@@ -115,7 +144,6 @@ class CatchUpTest {
         group.mostInstances = 256;
         group.results = 16_384;
         group.start(0, 1, 2);
-        group.get(2).learnMissedResults();
     }
 
     @Test
@@ -136,8 +164,8 @@ class CatchUpTest {
     void a_peer_that_stays_undecided_does_not_hide_a_result_that_cannot_be_told() {
         PidSet peers = PidSet.all(2);
         var open = new OpenInstances<>(3, 8, new OrphanedInstances(peers, 0), any -> null, 0);
-        var catchUp =
-                new DecisionCatchUp(peers, false, false, group.get(2).history().orElseThrow(), open, null);
+        var catchUp = new DecisionCatchUp(
+                peers, false, () -> false, group.get(2).history().orElseThrow(), open, UNLINKED);
         InstanceSet none = InstanceSet.exact();
         catchUp.receive(0, new CatchUpMessage.Answer(none, InstanceSet.upTo(1), none, 0));
         catchUp.receive(1, new CatchUpMessage.Answer(InstanceSet.upTo(2), none, none, 0));
@@ -282,8 +310,8 @@ class CatchUpTest {
         ScriptedGroup fresh = sharing(64, 8);
         PidSet peers = PidSet.all(4);
         var open = new OpenInstances<>(5, 8, new OrphanedInstances(peers, 0), group -> null, 0);
-        var catchUp =
-                new DecisionCatchUp(peers, true, true, fresh.get(2).history().orElseThrow(), open, null);
+        var catchUp = new DecisionCatchUp(
+                peers, true, () -> true, fresh.get(2).history().orElseThrow(), open, UNLINKED);
         for (int p = 0; p < barred + unaware; p++) {
             InstanceSet none = InstanceSet.exact();
             catchUp.receive(p, new CatchUpMessage.Answer(none, none, InstanceSet.upTo(p < barred ? 1 : 0), 0));

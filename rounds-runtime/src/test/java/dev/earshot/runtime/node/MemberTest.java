@@ -27,6 +27,7 @@ import dev.earshot.runtime.wire.Token;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.engine.plumbing.FolderTree;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -44,6 +45,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -460,6 +462,89 @@ class MemberTest {
                     .hasSize(3)
                     .allMatch(it -> it.status().orElseThrow().highest() == 1);
         }
+    }
+
+    private Client clientOfAll() throws InterruptedException {
+        return Client.connect(
+                group,
+                Protocol.of(ToyLastVoting<String>::new),
+                new Client.Settings(String.class, PidSet.all(3), 0, Duration.ofMinutes(5), false));
+    }
+
+    @Test
+    void a_client_waits_for_members_that_were_not_admitted_when_it_connected() throws Exception {
+        file("");
+        start(0, 1, 2);
+        decide(1, "a");
+        stop(2);
+        FolderTree.delete(folder.resolve("journal/p2"));
+        start(2);
+        try (Client client = clientOfAll()) {
+            var outcomes = client.propose(2, List.of("b", "b", "b"));
+            get(members.get(0).propose(2, "b"));
+            get(members.get(1).propose(2, "b"));
+            Files.createFile(folder.resolve("journal/p2/.accept-loss"));
+
+            assertThat(get(outcomes).of(Pid.of(2)).value()).contains("b");
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void the_bursts_of_two_clients_are_decided_at_all_members() throws Exception {
+        file("most-instances = 16");
+        start(0, 1, 2);
+        try (Client odd = clientOfAll();
+                Client even = clientOfAll()) {
+            var all = LongStream.rangeClosed(1, 1000)
+                    .mapToObj(i -> (i % 2 == 0 ? even : odd).propose(i, List.of("a", "a", "a")))
+                    .toList();
+
+            assertThat(all).allSatisfy(it -> assertThat(get(it).value()).isEqualTo("a"));
+        }
+    }
+
+    @Test
+    void a_subscription_gets_the_missed_results_and_then_the_gap() throws IOException {
+        file("");
+        start(0, 1, 2);
+        decide(1, "a");
+        stop(2);
+        decide(2, "b");
+        decide(3, "c");
+        for (int p = 0; p < 2; p++) {
+            until(p, it -> it.live() == 0);
+            get(members.get(p).forget(2));
+        }
+        start(2);
+        until(2, MemberStatus::isReady);
+        List<Long> got = new CopyOnWriteArrayList<>();
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+
+        members.get(2).decisions().subscribe(new Flow.Subscriber<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(Long.MAX_VALUE);
+            }
+
+            @Override
+            public void onNext(Decision<String> decision) {
+                got.add(decision.instance());
+            }
+
+            @Override
+            public void onError(Throwable cause) {
+                failure.complete(cause);
+            }
+
+            @Override
+            public void onComplete() {}
+        });
+
+        assertThat(get(failure))
+                .isInstanceOf(NoResultException.class)
+                .hasMessageStartingWith("the subscription has a gap from instance 2 to 2: ");
+        assertThat(got).containsExactlyInAnyOrder(1L, 3L);
     }
 
     @Tag("slow")

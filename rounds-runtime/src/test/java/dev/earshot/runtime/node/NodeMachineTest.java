@@ -1,7 +1,5 @@
 package dev.earshot.runtime.node;
 
-import static dev.earshot.runtime.wire.Reply.Kind.ABSENT;
-import static dev.earshot.runtime.wire.Reply.Kind.BUSY;
 import static dev.earshot.runtime.wire.Wire.LAST_INSTANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -122,7 +120,7 @@ class NodeMachineTest {
     }
 
     @Test
-    void a_full_reserve_gives_up_its_highest_instance_for_a_lower_one() {
+    void a_full_reserve_adds_a_place_for_a_lower_instance_and_gives_up_none() {
         group.mostInstances = 1;
         group.start(0, 1, 2);
         group.crash(2);
@@ -131,11 +129,10 @@ class NodeMachineTest {
         group.propose(1, 0, 2, 7);
         group.run(2100);
 
-        assertThat(group.propose(1, 0, 1, 7)).extracting(Reply::kind).containsExactly(BUSY);
-        group.run(1);
-
-        assertThat(highest).extracting(Reply::kind).containsExactly(ABSENT);
         assertThat(group.decide(1, 7)).containsExactly(7, 7);
+
+        assertThat(group.decide(3, 7)).containsExactly(7, 7);
+        assertThat(highest).extracting(Reply::value).containsExactly(7);
     }
 
     @Test

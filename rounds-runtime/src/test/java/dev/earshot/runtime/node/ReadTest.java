@@ -167,7 +167,9 @@ class ReadTest {
         group.crash(2);
         group.decide(1, 7);
         group.run(30_000);
+        group.lost = group.questionsOf(2);
         group.start(2);
+        group.lost = mail -> false;
     }
 
     @Test

@@ -159,7 +159,6 @@ class ReplacedDiskTest {
         group.run(40_000);
 
         group.start(2);
-        group.get(2).learnMissedResults();
         group.run(1500);
 
         assertThat(group.get(2).results()).hasSize(30);
@@ -169,7 +168,7 @@ class ReplacedDiskTest {
     void it_is_learning_until_every_peer_has_answered_and_takes_part_meanwhile() {
         group.start(0, 1, 2);
         group.decide(1, 7);
-        group.lost = mail -> mail.from() == 2 && has(mail, CatchUpMessage.Answer.class);
+        group.lost = group.questionsOf(1).or(mail -> mail.from() == 2 && has(mail, CatchUpMessage.Answer.class));
         group.crash(1);
         group.decide(2, 7);
         group.start(1);

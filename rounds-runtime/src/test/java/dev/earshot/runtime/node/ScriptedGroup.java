@@ -5,6 +5,7 @@ import dev.earshot.runtime.journal.LossAcceptingDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.storage.Founding;
+import dev.earshot.runtime.wire.CatchUpMessage;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.lockstep.Protocol;
@@ -122,6 +123,13 @@ final class ScriptedGroup {
                 afterSync.run();
             }
         };
+    }
+
+    /** The frames in which this member asks for the results that it has missed. */
+    Predicate<Mail> questionsOf(int p) {
+        return mail -> mail.from() == p
+                && blueprint.wire().read(mail.frame(), (from, token) -> true).parts().stream()
+                        .anyMatch(CatchUpMessage.Question.class::isInstance);
     }
 
     InstanceSet lostAt(int p) {

@@ -93,6 +93,18 @@ class MissedDecisionsTest {
 
     @Tag("medium")
     @Test
+    void a_stream_of_the_retained_decisions_fails_at_that_gap_too() {
+        miss(LongStream.rangeClosed(2, 200));
+
+        var read = MemberBehavior.decisions(members.get(2))
+                .runWith(Sink.seq(), kit.system())
+                .toCompletableFuture();
+
+        assertThatThrownBy(read::join).hasCauseInstanceOf(DecisionGapException.class);
+    }
+
+    @Tag("medium")
+    @Test
     void a_member_that_does_not_share_proposals_catches_up_for_its_reader() {
         builder = Members.voting();
         miss(LongStream.of(2, 5, 9));

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.wire;
 
+import dev.earshot.specs.PidSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.instances.GroupHistories;
@@ -56,7 +57,7 @@ class BarCollectorTest {
 
     @Test
     void pages_cover_all_groups_and_the_bar_of_a_group_has_a_bounded_size() {
-        var histories = new GroupHistories(group -> null, 64, history -> null);
+        var histories = new GroupHistories(PidSet.empty(), 1, null, group -> null, 64, history -> null);
         int[] counts = {4000, 4000, 4000, 20_000, 1};
         for (int group = 0; group < counts.length; group++) {
             for (long i = 1; i <= counts[group]; i++) {

@@ -94,6 +94,7 @@ class JournalsInDoubtTest {
         static final class Claims implements Specification<Untold> {
             @Override
             public void specify(Spec<Untold> spec) {
+                spec.enforce("a majority is heard", (p, heard) -> 2 * heard > p.n());
                 spec.decidesByMajority();
             }
         }
@@ -108,6 +109,7 @@ class JournalsInDoubtTest {
         static final class Claims implements Specification<Deceived> {
             @Override
             public void specify(Spec<Deceived> spec) {
+                spec.enforce("a majority is heard", (p, heard) -> 2 * heard > p.n());
                 spec.assume(ValueFaults.onlyFirstLie(p -> 1));
                 spec.allowTelling();
                 spec.decidesByMajority();

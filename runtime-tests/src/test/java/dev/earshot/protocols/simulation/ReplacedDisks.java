@@ -94,7 +94,10 @@ final class ReplacedDisks {
         script.await("p" + host.index + " starts", host::isUp);
         if (dice.oneIn(3)) {
             script.await("its admission", () -> host.isUp() && host.status().admitted());
-            world.network.cut(dice.below(world.n), host.index, world.agenda.now() + 7 * SECOND);
+            List<Host> silent = dice.oneIn(3) ? world.hosts : List.of(dice.among(world.hosts));
+            silent.forEach(peer -> world.network.cut(peer.index, host.index, world.agenda.now() + 7 * SECOND));
+            script.pass(2 * SECOND);
+            world.clients.read(host, dice.among(booked), state -> {});
         } else {
             script.pass(dice.spread(world.scenario.latency(), 40 * world.scenario.latency()));
             disturb();

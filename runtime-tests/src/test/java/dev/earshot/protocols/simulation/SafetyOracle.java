@@ -31,7 +31,12 @@ final class SafetyOracle {
     private final Map<Integer, Long> givenUp = new LinkedHashMap<>();
     private boolean suspended;
     private Check only;
-    private long lastExhausted = -1;
+
+    /** By member: the instances that it may have open, and when it has last added a place beyond its reserve. */
+    private final int[] places;
+
+    private final long[] lastOverdraft;
+
     /** The members that have lost their journals and have not been ready since, and those that have ever been full. */
     private int learning;
 
@@ -40,6 +45,9 @@ final class SafetyOracle {
 
     SafetyOracle(World world) {
         this.world = world;
+        this.places = new int[world.n];
+        this.lastOverdraft = new long[world.n];
+        Arrays.fill(places, 2 * world.scenario.mostInstances());
     }
 
     /** The operator has broken a documented rule in a way that need not be noticed in time. */
@@ -309,8 +317,13 @@ final class SafetyOracle {
      */
     void turned(int member, MemberStatus status, int outcomes, int early) {
         int most = world.scenario.mostInstances();
-        int room = world.scenario.groups() * Math.max(Scenario.RESULTS, 2 * most);
-        if (status.undecided() > 2 * most || status.live() > room || early > room) {
+        if (status.undecided() > places[member]
+                && world.agenda.now() - lastOverdraft[member] >= VirtualEventQueue.SECOND) {
+            places[member]++;
+            lastOverdraft[member] = world.agenda.now();
+        }
+        int room = world.scenario.groups() * Math.max(Scenario.RESULTS, places[member]);
+        if (status.undecided() > places[member] || status.live() > room || early > room) {
             fail(
                     Check.MEMORY,
                     "p" + member + " has " + status.undecided() + " undecided instances, " + status.live()
@@ -328,7 +341,6 @@ final class SafetyOracle {
     void held(int undecided) {
         if (undecided >= 2 * world.scenario.mostInstances()) {
             world.count(Path.RESERVE_EXHAUSTED);
-            lastExhausted = world.agenda.now();
         } else if (undecided > world.scenario.mostInstances()) {
             world.count(Path.RESERVE_USED);
         }
@@ -340,7 +352,7 @@ final class SafetyOracle {
      */
     boolean mayBeAbsent(Name name) {
         History history = histories.get(name);
-        return history.since <= lastExhausted || history.hasGivenWay || mayBeBarred(name) || mayBeEvicted(name);
+        return history.hasGivenWay || mayBeBarred(name) || mayBeEvicted(name);
     }
 
     private boolean mayBeBarred(Name name) {

@@ -27,6 +27,17 @@ public final class RawRespClient implements AutoCloseable {
         in = new BufferedInputStream(socket.getInputStream());
     }
 
+    /** Connects, and gives the password. */
+    public static RawRespClient loggedIn(int port, String password) throws IOException {
+        RawRespClient wire = new RawRespClient(port);
+        String reply = wire.ask("AUTH " + password).get(0);
+        if (!reply.equals("+OK")) {
+            wire.close();
+            throw new IOException("AUTH is answered with " + reply);
+        }
+        return wire;
+    }
+
     public static String request(List<String> words) {
         StringBuilder text = new StringBuilder("*" + words.size() + "\r\n");
         words.forEach(word -> text.append("$" + word.length() + "\r\n" + word + "\r\n"));

@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline.verdicts;
 
 import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.sampling.PartitionedRuns;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -12,7 +13,6 @@ import dev.earshot.verifier.logic.transition.CodePlace;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.pipeline.proof.AllowedGroups;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
-import dev.earshot.verifier.pipeline.runs.PartitionedRuns;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.MajorityObligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -73,7 +73,7 @@ final class MajorityVerdict {
                 .orElse(List.of());
         boolean isProved = !obligations.isEmpty() && obligations.stream().allMatch(this::isProved);
         Verdict verdict = isProved ? ofProof() : ofNoProof(output.isPresent());
-        Optional<Trace> run = PartitionedRuns.search(problem.instances(), services.scheduler()::isCancelled);
+        Optional<Trace> run = PartitionedRuns.search(problem.instances()::among, services.scheduler()::isCancelled);
         if (run.isPresent()) {
             if (verdict.isGood()) {
                 throw new Disagreement(problem.protocol(), MajorityClaim.NAME, run.get());

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.pipeline.runs;
+package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.MajorityClaim;
@@ -6,15 +6,16 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.refute.Instances;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Searches a run that refutes {@code decidesByMajority}. Small groups are split into two sides that never hear of each
  * other. The runs are a sample, so finding none proves nothing.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
 public final class PartitionedRuns {
     private static final int LARGEST = 13;
@@ -37,12 +41,16 @@ public final class PartitionedRuns {
 
     private PartitionedRuns() {}
 
-    /** An executed run in which a minority gets a result, in the smallest group in which one is found. */
+    /**
+     * An executed run in which a minority gets a result, in the smallest group in which one is found.
+     *
+     * @param among gives the algorithm with each choice of parameters that is allowed for so many processes
+     */
     public static <P extends RoundProcess<?, ?>> Optional<Trace> search(
-            Instances<P> instances, BooleanSupplier cancelled) {
+            IntFunction<List<Protocol<P>>> among, BooleanSupplier cancelled) {
         PartitionedRuns runs = new PartitionedRuns();
         for (int n = 2, groups = 0; n <= LARGEST && groups < GROUPS; n++) {
-            List<Protocol<P>> allowed = instances.among(n);
+            List<Protocol<P>> allowed = among.apply(n);
             for (int i = 0; i < RUNS && !allowed.isEmpty() && !cancelled.getAsBoolean(); i++) {
                 Optional<Trace> found = runs.refuting(i == 0 ? allowed.get(0) : runs.oneOf(allowed), n, i >= RUNS / 2);
                 if (found.isPresent()) {
