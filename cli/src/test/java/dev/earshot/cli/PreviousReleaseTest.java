@@ -100,8 +100,8 @@ class PreviousReleaseTest {
         assertThat(decided).hasSameSizeAs(proposals);
         for (int p = 0; p < 3; p++) {
             assertThat(said("new-p" + p))
-                    .contains("has read its journal")
-                    .doesNotContain("has migrated its journal", "does not fit", "meets a new p1", "meets a new p2");
+                    .contains("has read its journal", "has migrated its journal")
+                    .doesNotContain("does not fit", "meets a new p1", "meets a new p2");
             assertThat(said("old-p" + p)).doesNotContain("does not fit", "meets a new", "give all members");
         }
         System.out.println(decided.size() + " instances kept their results");

@@ -9,15 +9,8 @@ import java.util.stream.Collectors;
 public final class InputWarnings {
     private InputWarnings() {}
 
-    /**
-     * Sentences whose subject is the process.
-     *
-     * @throws dev.earshot.specs.ProtocolException if it shares inputs and {@linkplain SharingCheck must not}
-     */
+    /** Sentences whose subject is the process. */
     public static List<String> of(Protocol<?> protocol, boolean sharesInputs) {
-        if (sharesInputs) {
-            SharingCheck.requireConsensus(protocol);
-        }
         List<String> warnings = new ArrayList<>();
         if (!protocol.spec().given().isEmpty()) {
             String conditions = protocol.spec().given().stream()

@@ -141,10 +141,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         long mark = isNew ? 0 : AdmissionState.read(note).mark();
         MajorityReliance majority = new MajorityReliance(blueprint, context, notices);
         this.standing = new JournalStanding(
-                majority.getAsBoolean(),
-                context.believesOneTeller(),
-                doubtAtStart(settings.founding(), mark),
-                mark);
+                majority.getAsBoolean(), context.believesOneTeller(), doubtAtStart(settings.founding(), mark), mark);
         this.links = new PeerAdmission(
                 n,
                 self,
@@ -158,7 +155,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 standing,
                 random,
                 notices::complain);
-        this.consent = new OperatorConsent(links, blueprint.protocol, context.believesOneTeller(), n, disk, notices);
+        this.consent = new OperatorConsent(
+                links, blueprint.protocol, majority.getAsBoolean(), context.believesOneTeller(), n, disk, notices);
         this.mostHeld = 3 * settings.mostInstances();
         refuseIfWentBack();
         if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {

@@ -23,6 +23,7 @@ final class OperatorConsent {
 
     private final PeerAdmission links;
     private final Protocol<?> protocol;
+    private final boolean reliesOnMajority;
     private final boolean learnsResults;
     private final int n;
     private final @Nullable Disk disk;
@@ -35,12 +36,14 @@ final class OperatorConsent {
     OperatorConsent(
             PeerAdmission links,
             Protocol<?> protocol,
+            boolean reliesOnMajority,
             boolean learnsResults,
             int n,
             @Nullable Disk disk,
             Notices notices) {
         this.links = links;
         this.protocol = protocol;
+        this.reliesOnMajority = reliesOnMajority;
         this.learnsResults = learnsResults;
         this.n = n;
         this.disk = disk;
@@ -126,8 +129,11 @@ final class OperatorConsent {
         PidSet others = links.peersInDoubt();
         if (n == 1) {
             return Optional.of("it is the only member");
-        } else if (!protocol.spec().claimsMajority()) {
-            return Optional.of(protocol.name() + " does not claim decidesByMajority()");
+        } else if (!reliesOnMajority) {
+            return Optional.of(
+                    protocol.spec().claimsMajority()
+                            ? "it does not rely on decidesByMajority() of " + protocol.name()
+                            : protocol.name() + " does not claim decidesByMajority()");
         }
         return others.stream().findFirst().map(peer -> "the journal of " + peer + " is lost or copied too");
     }

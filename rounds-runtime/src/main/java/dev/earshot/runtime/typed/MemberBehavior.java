@@ -13,6 +13,7 @@ import akka.stream.BufferOverflowException;
 import akka.stream.javadsl.Source;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.instances.SharingCheck;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NoResultException;
@@ -263,6 +264,9 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
                 isFirstStart,
                 probe);
         setup.checkTypes(disk != null);
+        if (sharesProposals) {
+            SharingCheck.requireConsensus(protocol);
+        }
         return Behaviors.setup(context -> {
             try {
                 return new RunningMember<>(context, setup).behavior();

@@ -3,6 +3,7 @@ package dev.earshot.runtime.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.runtime.typed.MemberBehavior;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
@@ -252,9 +253,7 @@ class BeyondTheModelTest {
 
     @Test
     void agreement_without_validity_does_not_allow_shared_proposals() {
-        group.sharesInputs = true;
-
-        assertThatThrownBy(() -> start(Protocol.of(Veto::new)))
+        assertThatThrownBy(() -> MemberBehavior.of(Veto::new).sharingProposals().create("votes", 3, 0))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("sharingProposals() lets a process run with the input of another and ignore its own, and"
                         + " Veto does not claim that any input may be decided; propose at every member or use joining(…)"

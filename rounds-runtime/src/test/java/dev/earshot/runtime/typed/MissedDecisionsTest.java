@@ -94,7 +94,16 @@ class MissedDecisionsTest {
     @Tag("medium")
     @Test
     void a_stream_of_the_retained_decisions_fails_at_that_gap_too() {
-        miss(LongStream.rangeClosed(2, 200));
+        start(0, 1, 2);
+        decide(LongStream.of(1));
+        crash(2);
+        decide(LongStream.rangeClosed(2, 200));
+        // until p2 is suspected, the instances linger for it with their results
+        Members.await(
+                kit,
+                () -> members.values().stream()
+                        .allMatch(it -> Members.status(kit, it).live() == 0));
+        start(2);
 
         var read = MemberBehavior.decisions(members.get(2))
                 .runWith(Sink.seq(), kit.system())

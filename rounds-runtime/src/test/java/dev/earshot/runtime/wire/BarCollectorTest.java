@@ -1,9 +1,9 @@
 package dev.earshot.runtime.wire;
 
-import dev.earshot.specs.PidSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.instances.GroupHistories;
+import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
