@@ -146,7 +146,7 @@ class LogHostTest {
     @Tag("medium")
     @Test
     void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
-        ReplicatedLog<ConcatenatingMachine> log = start(builder(), group(1, "")).get(0);
+        ReplicatedLog<ConcatenatingMachine> log = start(builder().firstStart(true), group(1, "")).get(0);
 
         var appended = log.read(Read.STALE, machine -> {
             Thread.currentThread().interrupt();
@@ -162,7 +162,7 @@ class LogHostTest {
         Path file = Loopback.write(folder, 1, "");
         int port = GroupConfig.read(file).members().get(0).clientPort();
         Files.writeString(file, Files.readString(file).replace("client-port", "client-port = 1, metrics-port"));
-        append(start(builder(), GroupConfig.read(file)).get(0), "a");
+        append(start(builder().firstStart(true), GroupConfig.read(file)).get(0), "a");
 
         try (InputStream in =
                 URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
