@@ -146,7 +146,8 @@ class LogHostTest {
     @Tag("medium")
     @Test
     void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
-        ReplicatedLog<ConcatenatingMachine> log = start(builder().firstStart(true), group(1, "")).get(0);
+        ReplicatedLog<ConcatenatingMachine> log =
+                start(builder().firstStart(true), group(1, "")).get(0);
 
         var appended = log.read(Read.STALE, machine -> {
             Thread.currentThread().interrupt();
