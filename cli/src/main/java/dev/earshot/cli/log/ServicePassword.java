@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ServicePassword {
     static final String VARIABLE = "EARSHOT_PASSWORD";
 
-    private static final String FILE = "password";
+    /** A store tolerates hidden files in its folder. */
+    private static final String FILE = ".password";
+
     private static final int MOST_BYTES = 4096;
     private static final int RANDOM_BYTES = 16;
 
