@@ -16,6 +16,7 @@ import dev.earshot.specs.engine.plumbing.FolderTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,11 +127,13 @@ final class LocalClusterCommand implements Command {
         }
         console.folders().take(console, kept == null ? folder : kept, "--dir");
         try {
-            if (Files.notExists(folder.resolve(GROUP))) {
+            Path file =
+                    Files.exists(folder.resolve(GROUP)) ? folder.resolve(GROUP) : Loopback.write(folder, MEMBERS, "");
+            GroupConfig group = GroupFileOptions.read(console, file);
+            if (group.keys("p0").isEmpty()) {
                 Files.createDirectories(folder.resolve(KEYS));
-                Loopback.write(folder, MEMBERS, TLS);
+                group = GroupConfig.read(Files.writeString(file, "\n" + TLS + "\n", StandardOpenOption.APPEND));
             }
-            GroupConfig group = GroupFileOptions.read(console, folder.resolve(GROUP));
             if (Files.exists(folder.resolve(KEYS))) {
                 FolderTree.delete(folder.resolve(KEYS));
                 group.makeTestCertificates();

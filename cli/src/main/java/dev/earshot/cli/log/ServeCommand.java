@@ -121,6 +121,11 @@ final class ServeCommand implements Command {
                     KeyValueService.of(log, store, reads, group.journal().isPresent(), maxBytes);
             try (RespServer server = new RespServer(service, access)) {
                 password.store();
+                if (group.keys(member).isEmpty()) {
+                    console.err()
+                            .println("warning: the group has no TLS, so other users of this machine need no password on"
+                                    + " the port for members; add tls {} to its file, and run earshot certificates");
+                }
                 if (partOf == null) {
                     console.err()
                             .println("to connect: " + password.export() + "; redis-cli -p " + server.port()

@@ -12,8 +12,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +26,6 @@ import java.util.function.IntPredicate;
 public final class GroupHistories {
     private static final int MOST_LEARNING = 8;
 
-    /** The member lacks the results of the first and the last instance, and maybe of others between them. */
-    public record Gap(int group, long first, long last) {}
-
     private final IntFunction<MemberMachine<?>> machines;
     private final int retained;
     private final Function<InstanceHistory, DecisionCatchUp> newCatchUp;
@@ -43,10 +38,11 @@ public final class GroupHistories {
 
     private final SortedSet<Integer> addressed = new TreeSet<>();
 
-    /** The groups that fetch what a peer has heard of, and those that may have a gap to report. */
+    /** The groups that fetch what a peer has heard of, and those that have missed some result for good. */
     private final SortedSet<Integer> behind = new TreeSet<>();
 
-    private final NavigableSet<Integer> withGap = new TreeSet<>();
+    private final SortedSet<Integer> withDoubts = new TreeSet<>();
+    private long changesOfDoubts;
     private final PeerSurvey survey;
 
     /** Whether it has fetched, once since its start, what each peer had. */
@@ -150,16 +146,12 @@ public final class GroupHistories {
         return !hasCaughtUp && (!behind.isEmpty() || survey.awaitsPeer(suspected));
     }
 
-    /** Takes missed instances of one group that were not reported yet, and whose results no peer will tell. */
-    public Optional<Gap> takeGap() {
-        while (!withGap.isEmpty()) {
-            int group = withGap.pollFirst();
-            InstanceSet lost = of(group).takeGap();
-            if (lost.runs() > 0) {
-                return Optional.of(new Gap(group, lost.first(0), lost.highest()));
-            }
-        }
-        return Optional.empty();
+    SortedSet<Integer> groupsWithDoubts() {
+        return withDoubts;
+    }
+
+    long changesOfDoubts() {
+        return changesOfDoubts;
     }
 
     /** Whether a peer may still be able to tell the result of a barred instance of some group. */
@@ -252,8 +244,9 @@ public final class GroupHistories {
 
     private void tick(int group, PidSet suspected, long now) {
         catchUp(group).tick(suspected, now);
-        if (of(group).hasGap()) {
-            withGap.add(group);
+        if (of(group).takeNewDoubt()) {
+            withDoubts.add(group);
+            changesOfDoubts++;
         }
     }
 }

@@ -37,10 +37,10 @@ public final class InstanceHistory {
     /** The barred instances that are known only because they were lost at all peers. */
     private InstanceSet givenUp = InstanceSet.exact();
 
-    /** The instances that were ever doubted, and those of them that no subscriber has been told of. */
+    /** The instances that were ever doubted, and whether they have grown since the last look. */
     private final InstanceSet everDoubted = InstanceSet.exact();
 
-    private InstanceSet gap = InstanceSet.exact();
+    private boolean hasNewDoubt;
 
     /** The step of this member has failed in these, so they are lost unless it learns their results. */
     private final InstanceSet failed = InstanceSet.exact();
@@ -71,22 +71,22 @@ public final class InstanceHistory {
     /** The peers that have answered last cannot tell the results of these missing instances. */
     void doubt(InstanceSet instances) {
         doubted = instances;
-        gap.addAll(instances.without(everDoubted));
-        gap.coarsen(MOST_RUNS);
+        hasNewDoubt |= instances.without(everDoubted).runs() > 0;
         everDoubted.addAll(instances);
         everDoubted.coarsen(MOST_RUNS);
     }
 
-    boolean hasGap() {
-        return gap.runs() > 0;
+    boolean takeNewDoubt() {
+        boolean was = hasNewDoubt;
+        hasNewDoubt = false;
+        return was;
     }
 
-    /** The lost instances that the member has missed since the last call, unless their results are given up anyway. */
-    InstanceSet takeGap() {
-        InstanceSet taken =
-                gap.without(InstanceSet.upTo(machine.get().pastResults().givenUpTo()));
-        gap = InstanceSet.exact();
-        return lostOf(taken);
+    /** The lost instances that the member has missed, without these and those whose results are given up anyway. */
+    InstanceSet missedExcept(InstanceSet except) {
+        return lostOf(everDoubted
+                .without(except)
+                .without(InstanceSet.upTo(machine.get().pastResults().givenUpTo())));
     }
 
     /** The member has left the instance without a result. The others may decide it, so it is missing again. */

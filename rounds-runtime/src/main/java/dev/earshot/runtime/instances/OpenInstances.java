@@ -58,7 +58,7 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether only the reserve has places. */
-    public boolean isFull() {
+    boolean isFull() {
         return undecided.size() >= most;
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
  * The instances in which a member has lately refused a proposal for lack of room. It expects that proposal again, so its
  * peers must not give the instance up. A refusal counts for 30 to 60 s, or a proposer that is gone could keep them full.
  */
-public final class RefusedProposals {
+final class RefusedProposals {
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
     /** By group, numbers that cover the refusals of the current period, and of the one before. */
@@ -17,15 +17,15 @@ public final class RefusedProposals {
     private Map<Integer, InstanceSet> previous = new HashMap<>();
     private long periodBegan;
 
-    public RefusedProposals(long now) {
+    RefusedProposals(long now) {
         this.periodBegan = now;
     }
 
-    public void add(InstanceId name) {
+    void add(InstanceId name) {
         current.computeIfAbsent(name.group(), any -> new InstanceSet()).add(name.instance(), name.instance());
     }
 
-    public boolean has(InstanceId name) {
+    boolean has(InstanceId name) {
         return has(current, name) || has(previous, name);
     }
 
@@ -34,7 +34,7 @@ public final class RefusedProposals {
         return numbers != null && numbers.contains(name.instance(), name.instance());
     }
 
-    public void tick(long now) {
+    void tick(long now) {
         if (now - periodBegan >= PERIOD_NANOS) {
             periodBegan = now;
             previous = current;

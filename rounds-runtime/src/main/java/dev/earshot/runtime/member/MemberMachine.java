@@ -463,6 +463,16 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Whether so many gaps lie above this number that further ones could soon close the lowest.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasManyGapsAbove(long number) {
+        return live.used().hasManyGapsAbove(number);
+    }
+
+    /**
      * Takes over another process's result of an instance that does not run here. Outputs must agree.
      *
      * @hidden

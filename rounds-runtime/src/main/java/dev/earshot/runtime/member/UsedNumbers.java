@@ -31,6 +31,11 @@ public final class UsedNumbers {
         return gaps.isEmpty() ? highest : gaps.firstKey() - 1;
     }
 
+    /** Whether half of the gaps that it can remember lie above the number. */
+    boolean hasManyGapsAbove(long number) {
+        return gaps.size() >= MOST_GAPS / 2 && gaps.tailMap(number).size() >= MOST_GAPS / 2;
+    }
+
     /** Whether the number is used. */
     public boolean contains(long number) {
         return number <= highest && (gaps.isEmpty() || gapOf(number) == null);

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.PeerAdmission;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -143,8 +144,11 @@ final class Contacts {
             // it has met all, and reports that once their pages have admitted it
             saidSilent = null;
         } else {
-            notices.say("waits for " + missing
-                    + ": it has no journal, so it needs all others to tell it in which instances it may have voted");
+            notices.say(
+                    "waits for " + missing
+                            + (links.doubt() == Doubt.NEW
+                                    ? ": a group is founded by all of its members"
+                                    : ": it has no journal, so it needs all others to tell it in which instances it may have voted"));
         }
     }
 }

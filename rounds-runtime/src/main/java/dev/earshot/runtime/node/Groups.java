@@ -12,11 +12,10 @@ import dev.earshot.runtime.instances.InstanceLookups;
 import dev.earshot.runtime.instances.OpenInstances;
 import dev.earshot.runtime.instances.OrphanedInstances;
 import dev.earshot.runtime.instances.PeerPort;
-import dev.earshot.runtime.instances.RefusedProposals;
+import dev.earshot.runtime.instances.ProposalIntake;
 import dev.earshot.runtime.instances.SharedInputs;
 import dev.earshot.runtime.instances.UndecidedInstance;
 import dev.earshot.runtime.instances.UnjoinedInstances;
-import dev.earshot.runtime.instances.WaitingProposals;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
@@ -29,6 +28,7 @@ import dev.earshot.runtime.wire.InstanceBar;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.InstanceState;
 import dev.earshot.runtime.wire.Reply;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ import java.util.function.ObjLongConsumer;
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
  */
-final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort {
+final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Owner<P>, PeerPort, ProposalIntake.Host {
 
     private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -71,8 +71,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final SharedInputs shared;
     private final OrphanedInstances orphans;
     private final UnjoinedInstances unjoined;
-    private final WaitingProposals waiting;
-    private final RefusedProposals refused;
+    private final ProposalIntake intake;
     private final DecisionReads reads;
     /** The reads that wait for the admission. */
     private final List<Runnable> earlyReads = new ArrayList<>();
@@ -92,6 +91,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private final ObjLongConsumer<Reply> told;
     private boolean admitted;
     private boolean isBarred;
+    private boolean hasFreedPlace;
 
     private PidSet suspected = PidSet.empty();
     /** The most live instances that the journal had in one group. */
@@ -135,10 +135,9 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
                 this::machine,
                 share(count, settings.retained(false)),
                 history -> new DecisionCatchUp(peers, tells, needsMajority, history, undecided, this));
-        this.waiting = new WaitingProposals(settings.mostInstances());
-        this.refused = new RefusedProposals(now);
-        this.lookups = new InstanceLookups(
-                peers, tells, undecided, this::machine, this, it -> waiting.has(it) || refused.has(it), firstTicket);
+        this.intake = new ProposalIntake(this, undecided, settings.mostInstances(), now);
+        this.lookups =
+                new InstanceLookups(peers, tells, undecided, this::machine, this, intake::awaitsRoom, firstTicket);
         this.reads = new DecisionReads(context.n(), tells, needsMajority, lookups, histories, this);
         this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
         this.probe = probe;
@@ -284,32 +283,30 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     private void propose(int group, long instance, Object input, Consumer<Reply> asker, int origin) {
         InstanceId name = new InstanceId(group, instance);
         if (!take(name, input, asker, origin)) {
-            refuse(name, asker);
+            intake.refuse(name, asker);
         }
     }
 
-    /** The same for a client. If the member is full, the proposal waits for its turn. */
+    /** The same for a client, whose proposal may wait for its turn. */
     void enqueue(int group, long instance, Object input, Consumer<Reply> client) {
-        InstanceId name = new InstanceId(group, instance);
-        boolean overtakes = !waiting.isEmpty() && undecided.get(name) == null && !isOver(name);
-        if ((overtakes || !take(name, input, client, settings.self()))
-                && !waiting.add(new WaitingProposals.Proposal(name, input, client))) {
-            refuse(name, client);
-        }
+        intake.ofClient(new InstanceId(group, instance), input, client, now);
     }
 
-    private void refuse(InstanceId name, Consumer<Reply> asker) {
-        refused.add(name);
-        if (asker != null) {
-            asker.accept(new Reply(name.group(), name.instance(), Reply.Kind.BUSY, 0, null));
-        }
-    }
-
-    private boolean isOver(InstanceId name) {
+    @Override
+    public boolean isOver(InstanceId name) {
         return isAdmitted() && machine(name.group()).hasUsed(name.instance());
     }
 
-    /** Returns false, and does nothing, if there is no room for the proposal. */
+    @Override
+    public boolean hasManyGapsAbove(int group, long number) {
+        return isAdmitted() && machine(group).hasManyGapsAbove(number);
+    }
+
+    @Override
+    public boolean take(InstanceId name, Object input, Consumer<Reply> asker) {
+        return take(name, input, asker, settings.self());
+    }
+
     private boolean take(InstanceId name, Object input, Consumer<Reply> asker, int origin) {
         orphans.remove(name);
         UndecidedInstance<P> it = undecided.get(name);
@@ -458,7 +455,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     /** The asker is gone. */
     void forget(Consumer<Reply> asker) {
         undecided.values().forEach(it -> it.askers.remove(asker));
-        waiting.forget(asker);
+        intake.forget(asker);
     }
 
     void receive(int from, Frame.Messages messages) {
@@ -475,15 +472,17 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     }
 
     void receive(int from, Frame.Input input) {
-        if (input.process() == settings.self()) {
+        if (input.process() == settings.self() && settings.sharesInputs()) {
             propose(input.group(), input.instance(), input.value(), null, from);
+        } else if (input.process() == settings.self()) {
+            intake.forwarded(new InstanceId(input.group(), input.instance()), input.value(), Pid.of(from), now);
         }
     }
 
     /** Lets timers run out. Returns whether messages or outcomes wait for a flush. */
     boolean tick() {
-        refused.tick(now);
-        waiting.offer(it -> take(it.name(), it.input(), it.client(), settings.self()));
+        hasFreedPlace = false;
+        intake.tick(now);
         if (isAdmitted()) {
             askPeers();
         }
@@ -543,7 +542,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         if (isAdmitted() && faults == null) {
             invariants.turnEnds(undecided.size(), live);
         }
-        return waiting.isEmpty() || undecided.isFull() ? next : now;
+        return hasFreedPlace && intake.hasWaiting() ? now : next;
     }
 
     /** The groups that have been used. */
@@ -604,6 +603,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     @Override
     public void ended(UndecidedInstance<P> it, Reply reply) {
         invariants.hasOutcome(reply.instance(), undecided.remove(it));
+        hasFreedPlace = true;
         shared.withdraw(it.name);
         if (reply.isResult()) {
             invariants.resultLeaves(reply.instance());

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.instances.GapReader;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -108,12 +109,13 @@ public final class Member<I, O> implements AutoCloseable {
     /**
      * Its results. A subscriber gets those that are remembered, also from before a restart, and each new
      * one, not in the order of their numbers. The member fetches the results of the instances that it has missed. If no
-     * peer can tell them, the subscriptions end with a {@link NoResultException}, or the next one if there is none. A
-     * subscriber that falls too far behind gets an error too.
+     * peer can tell them, a subscription ends with a {@link NoResultException}. Each publisher reports a gap once, so subscribe
+     * to the same one to go on. A subscriber that falls too far behind gets an error too.
      */
     @SuppressWarnings("unchecked")
     public Flow.Publisher<Decision<O>> decisions() {
-        return subscriber -> node.subscribe((Flow.Subscriber<Object>) subscriber);
+        GapReader gaps = new GapReader();
+        return subscriber -> node.subscribe((Flow.Subscriber<Object>) subscriber, gaps);
     }
 
     /** Asks for its status. If its disk {@linkplain MemberStatus#isDiskHung hangs}, another thread answers. */

@@ -1,6 +1,6 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.instances.GroupHistories;
+import dev.earshot.runtime.instances.GapReader;
 
 /**
  * A member has no result in an instance, and can get none from the others, who may have decided it. After a proposal,
@@ -17,10 +17,10 @@ public final class NoResultException extends RuntimeException {
                         + " member has since lost its journal, or another member has a result that may not be told; ask another member, or go on with a higher number");
     }
 
-    NoResultException(GroupHistories.Gap gap) {
+    NoResultException(GapReader.Gap gap) {
         super("the subscription has a gap from instance " + gap.first() + " to " + gap.last()
                 + (gap.group() == 0 ? "" : " of group " + gap.group())
                 + ": the member has missed them, and its peers have given up their results or may not tell them; get"
-                + " them from your own store, and subscribe again");
+                + " them from your own store, and subscribe again to the same publisher");
     }
 }

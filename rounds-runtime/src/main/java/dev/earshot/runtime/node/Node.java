@@ -6,6 +6,7 @@ import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.instances.GapReader;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.journal.MemoryDisk;
@@ -279,9 +280,9 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, No
         return statuses.ask();
     }
 
-    void subscribe(Flow.Subscriber<Object> subscriber) {
+    void subscribe(Flow.Subscriber<Object> subscriber, GapReader gaps) {
         thread.ask(() -> {
-                    subscribers.add(subscriber, new ResultBacklog(machine, InstanceSet.exact()));
+                    subscribers.add(subscriber, new ResultBacklog(machine, InstanceSet.exact()), gaps);
                     return null;
                 })
                 .exceptionally(cancelled -> {

@@ -4,7 +4,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
-import dev.earshot.runtime.instances.GroupHistories;
+import dev.earshot.runtime.instances.GapReader;
 import dev.earshot.runtime.instances.InputWarnings;
 import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.instances.InstanceId;
@@ -545,9 +545,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         return groups.isAdmitted() ? Optional.of(groups.histories.of(0)) : Optional.empty();
     }
 
-    /** Takes missed instances whose results no peer will tell. Each gap is given out once after each start. */
-    public Optional<GroupHistories.Gap> takeGap() {
-        return groups.histories.takeGap();
+    /** The next gap in its results that this reader has not been told of. */
+    public Optional<GapReader.Gap> nextGap(GapReader reader) {
+        return reader.next(groups.histories);
     }
 
     /** Whether it takes no part in the instance, since an earlier incarnation may have. */

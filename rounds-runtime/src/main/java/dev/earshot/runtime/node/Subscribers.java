@@ -1,5 +1,6 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.instances.GapReader;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.runtime.wire.Reply;
 import java.util.ArrayList;
@@ -19,13 +20,17 @@ final class Subscribers {
         final SubmissionPublisher<Object> publisher = new SubmissionPublisher<>(THREADS, Integer.MAX_VALUE);
         final ResultBacklog backlog;
 
+        /** Shared by the subscriptions to one publisher. */
+        final GapReader gaps;
+
         /** The remembered results that wait for the subscriber enlarge its buffer. */
         int remembered;
 
         /** Ends the subscription once it has got all that came before; null without a gap. */
         NoResultException gap;
 
-        Subscription(ResultBacklog backlog) {
+        Subscription(ResultBacklog backlog, GapReader gaps) {
+            this.gaps = gaps;
             this.backlog = backlog;
         }
 
@@ -38,8 +43,8 @@ final class Subscribers {
 
     private final List<Subscription> all = new ArrayList<>();
 
-    void add(Flow.Subscriber<Object> subscriber, ResultBacklog earlier) {
-        Subscription subscription = new Subscription(earlier);
+    void add(Flow.Subscriber<Object> subscriber, ResultBacklog earlier, GapReader gaps) {
+        Subscription subscription = new Subscription(earlier, gaps);
         subscription.publisher.subscribe(subscriber);
         all.add(subscription);
         subscription.catchUp();
@@ -55,11 +60,13 @@ final class Subscribers {
     /** Gives the subscribers further remembered results, and the gaps. Returns whether one still lacks some results. */
     boolean catchUp(NodeMachine<?> machine) {
         all.removeIf(it -> !it.publisher.hasSubscribers());
-        if (all.stream().anyMatch(it -> it.gap == null)) {
-            machine.takeGap()
-                    .ifPresent(gap -> all.stream()
-                            .filter(it -> it.gap == null)
-                            .forEach(it -> it.gap = new NoResultException(gap)));
+        for (Subscription reading : all) {
+            if (reading.gap == null) {
+                machine.nextGap(reading.gaps)
+                        .ifPresent(gap -> all.stream()
+                                .filter(it -> it.gap == null && it.gaps.equals(reading.gaps))
+                                .forEach(it -> it.gap = new NoResultException(gap)));
+            }
         }
         boolean isBehind = false;
         for (Subscription it : all) {

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.typed;
 
 import akka.stream.BufferOverflowException;
+import dev.earshot.runtime.instances.GapReader;
 import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.node.Decision;
 import dev.earshot.runtime.node.NodeMachine;
@@ -71,6 +72,9 @@ final class DecisionStreams<O> {
 
     private boolean restarted;
 
+    /** For the streams that end with this start of the member. */
+    private GapReader gaps = new GapReader();
+
     /** The revision of the history in which the readers had no gap; -1 if they must be checked anyway. */
     private long checked = -1;
 
@@ -106,7 +110,7 @@ final class DecisionStreams<O> {
             waiting.clear();
         }
         if (!hasBacklog() && !readers.stream().allMatch(Reader::outlivesRestarts)) {
-            machine.takeGap().ifPresent(gap -> {
+            machine.nextGap(gaps).ifPresent(gap -> {
                 var failure = new DecisionGapException(member, gap.first(), gap.last());
                 readers.removeIf(reader -> ends(reader.stream, failure, true));
             });
@@ -217,6 +221,7 @@ final class DecisionStreams<O> {
         // a sync that has failed may have stored them
         staged.forEach(decision -> missed(decision.instance()));
         restarted = true;
+        gaps = new GapReader();
         checked = -1;
         staged.clear();
         return restarts && interrupted + readers.size() + waiting.size() > 0;

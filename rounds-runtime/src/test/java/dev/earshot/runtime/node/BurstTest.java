@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Several proposers ask more of three healthy members than those have room for. Each reaches another member first. */
@@ -51,19 +52,25 @@ class BurstTest {
         }
     }
 
+    enum Way {
+        LOCAL,
+        CLIENT,
+        THROUGH_ONE_MEMBER
+    }
+
     /** Has at most most-instances proposals open, and repeats them each second. */
     private final class Proposer {
         final int index;
-        final boolean isClient;
+        final Way way;
         final Deque<Long> unsent;
         /** The members that have not answered, as bits. */
         final Map<Long, Integer> open = new TreeMap<>();
 
         final List<Consumer<Reply>> connections;
 
-        Proposer(int index, boolean isClient, List<Long> numbers) {
+        Proposer(int index, Way way, List<Long> numbers) {
             this.index = index;
-            this.isClient = isClient;
+            this.way = way;
             this.unsent = new ArrayDeque<>(numbers);
             this.connections = IntStream.range(0, 3)
                     .<Consumer<Reply>>mapToObj(p -> reply -> replied(p, reply))
@@ -82,11 +89,12 @@ class BurstTest {
         void step(int millis) {
             while (open.size() < group.mostInstances && !unsent.isEmpty()) {
                 long instance = unsent.remove();
-                open.put(instance, 7);
-                send(instance, millis == 0 ? 1 << index : 7);
+                open.put(instance, way == Way.THROUGH_ONE_MEMBER ? 1 << index : 7);
+                send(instance, millis == 0 && way != Way.THROUGH_ONE_MEMBER ? 1 << index : 7);
             }
             if (millis % 1000 == 10 + 300 * index) {
-                new TreeMap<>(open).forEach(this::send);
+                new TreeMap<>(open)
+                        .forEach((instance, bits) -> send(instance, way == Way.THROUGH_ONE_MEMBER ? 7 : bits));
             }
         }
 
@@ -94,23 +102,24 @@ class BurstTest {
             for (int p = 0; p < 3; p++) {
                 if ((members & (1 << p)) != 0) {
                     var input = group.blueprint.wire().input(p, 0, instance, 7);
-                    group.get(p).begin();
-                    if (isClient) {
-                        group.get(p).requestOfClient(input, connections.get(p));
+                    int to = way == Way.THROUGH_ONE_MEMBER ? index : p;
+                    group.get(to).begin();
+                    if (way == Way.LOCAL) {
+                        group.get(to).request(input, connections.get(to));
                     } else {
-                        group.get(p).request(input, connections.get(p));
+                        group.get(to).requestOfClient(input, connections.get(to));
                     }
-                    group.wake(p);
+                    group.wake(to);
                 }
             }
         }
     }
 
-    private void burst(Numbering numbering, boolean areClients, int count, int seconds) {
+    private void burst(Numbering numbering, Way way, int count, int seconds) {
         group.results = 1 << 16;
         group.start(0, 1, 2);
         List<Proposer> all = IntStream.range(0, PROPOSERS)
-                .mapToObj(i -> new Proposer(i, areClients, numbering.of(i, count)))
+                .mapToObj(i -> new Proposer(i, way, numbering.of(i, count)))
                 .toList();
         for (int millis = 0;
                 millis < 1000 * seconds && all.stream().anyMatch(it -> it.unsent.size() + it.open.size() > 0);
@@ -122,6 +131,8 @@ class BurstTest {
             group.sent.clear();
         }
 
+        group.run(3000);
+
         assertThat(withoutResult).isEmpty();
         for (int p = 0; p < 3; p++) {
             assertThat(group.get(p).results()).hasSize(PROPOSERS * count);
@@ -130,27 +141,59 @@ class BurstTest {
 
     static Stream<Arguments> bursts() {
         return Stream.of(Numbering.values())
-                .flatMap(numbering -> Stream.of(true, false)
-                        .flatMap(areClients -> Stream.of(1, 8).map(most -> Arguments.of(numbering, areClients, most))));
+                .flatMap(numbering -> Stream.of(Way.values())
+                        .flatMap(way -> Stream.of(1, 8).map(most -> Arguments.of(numbering, way, most))));
     }
 
     /** OneThirdRule needs all three, so one abandoned instance is enough to fail. */
     @Tag("medium")
     @ParameterizedTest
     @MethodSource("bursts")
-    void each_proposal_that_is_repeated_is_decided_at_all_members(Numbering numbering, boolean areClients, int most) {
+    void each_proposal_that_is_repeated_is_decided_at_all_members(Numbering numbering, Way way, int most) {
         group.blueprint = new GroupDefinition<>("test", 3, 1, Protocol.of(ToyOneThirdRule::new), Integer.class, false);
         group.mostInstances = most;
 
-        burst(numbering, areClients, 30 * most, 400);
+        burst(numbering, way, 30 * most, 400);
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @EnumSource(names = {"CLIENT", "THROUGH_ONE_MEMBER"})
+    void no_client_runs_so_far_ahead_that_the_numbers_of_the_others_are_skipped(Way way) {
+        group.mostInstances = 256;
+
+        burst(Numbering.INTERLEAVED, way, 6000, 30);
+    }
+
+    /** p1 hears nobody for two seconds, so the client that goes through it stalls, and the others could go on. */
+    @Tag("medium")
+    @Test
+    void nor_while_one_of_them_stalls() {
+        group.mostInstances = 256;
+        group.lost = mail ->
+                mail.to() == 1 && group.now > 100 * ScriptedGroup.MILLI && group.now < 2100 * ScriptedGroup.MILLI;
+
+        burst(Numbering.INTERLEAVED, Way.THROUGH_ONE_MEMBER, 6000, 60);
     }
 
     @Tag("medium")
     @Test
-    void no_client_runs_so_far_ahead_that_the_numbers_of_the_others_are_skipped() {
-        group.mostInstances = 256;
+    void a_client_that_stays_idle_holds_up_no_other_for_good() {
+        group.mostInstances = 4096;
+        group.results = 1 << 16;
+        group.start(0, 1, 2);
+        new Proposer(0, Way.CLIENT, List.of(1L)).step(1);
+        Proposer sparse = new Proposer(
+                0,
+                Way.CLIENT,
+                LongStream.rangeClosed(1, 5000).map(i -> 3 * i).boxed().toList());
 
-        burst(Numbering.INTERLEAVED, true, 6000, 30);
+        for (int millis = 1; millis < 13_000; millis += 100) {
+            sparse.step(millis);
+            group.run(100);
+        }
+
+        assertThat(group.get(2).results()).hasSize(5001);
     }
 
     private List<Reply> fillAllWithOtherInstances() {

@@ -2,7 +2,8 @@ package dev.earshot.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.runtime.instances.GroupHistories.Gap;
+import dev.earshot.runtime.instances.GapReader;
+import dev.earshot.runtime.instances.GapReader.Gap;
 import dev.earshot.runtime.wire.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class MissedResultsTest {
         group.run(3000);
 
         assertThat(group.get(2).results()).hasSize(5).contains(new Decision<>(index, 5, 7));
-        assertThat(group.get(2).takeGap()).isEmpty();
+        assertThat(group.get(2).nextGap(new GapReader())).isEmpty();
     }
 
     @ParameterizedTest
@@ -78,7 +79,7 @@ class MissedResultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void what_the_peers_have_given_up_is_a_gap_once_after_each_start(int index) {
+    void what_the_peers_have_given_up_is_a_gap_once_for_each_reader(int index) {
         miss(Absence.DOWN, index, 5);
         giveUp(0, index, 3);
         giveUp(1, index, 3);
@@ -86,14 +87,16 @@ class MissedResultsTest {
         for (int start = 0; start < 2; start++) {
             group.start(2);
             group.run(3000);
-            assertThat(group.get(2).takeGap()).contains(new Gap(index, 1, 3));
+            GapReader first = new GapReader();
+            assertThat(group.get(2).nextGap(first)).contains(new Gap(index, 1, 3));
             group.run(3000);
-            assertThat(group.get(2).takeGap()).isEmpty();
+            assertThat(group.get(2).nextGap(first)).isEmpty();
+            assertThat(group.get(2).nextGap(new GapReader())).contains(new Gap(index, 1, 3));
         }
         giveUp(2, index, 3);
         group.start(2);
         group.run(3000);
-        assertThat(group.get(2).takeGap()).isEmpty();
+        assertThat(group.get(2).nextGap(new GapReader())).isEmpty();
         assertThat(group.get(2).results()).hasSize(2);
     }
 
@@ -110,8 +113,8 @@ class MissedResultsTest {
         List<Reply> lone = group.propose(0, 0, 1, 7);
         group.run(14_000);
         assertThat(lone).extracting(Reply::kind).containsExactly(Reply.Kind.ABSENT);
-        assertThat(group.get(0).takeGap()).isEmpty();
-        assertThat(group.get(1).takeGap()).isEmpty();
+        assertThat(group.get(0).nextGap(new GapReader())).isEmpty();
+        assertThat(group.get(1).nextGap(new GapReader())).isEmpty();
 
         group.decide(1, 8);
         group.run(2000);

@@ -90,6 +90,8 @@ public final class PartitionedRuns {
         List<Object> domain = new ArrayList<>(protocol.inputs().domain(VALUES, n));
         if (isRough && protocol.inputs().type() == Integer.class) {
             domain.addAll(List.of(FAR, -FAR));
+        } else if (isRough && protocol.inputs().type() == Long.class) {
+            domain.addAll(List.of((long) FAR, (long) -FAR));
         }
         return Stream.generate(() -> oneOf(domain)).limit(n).toList();
     }
