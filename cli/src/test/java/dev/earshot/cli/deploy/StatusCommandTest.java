@@ -134,7 +134,7 @@ class StatusCommandTest {
         assertThat(answer.summary()).hasToString("{members=2, up=2, unheard=0}");
         assertThat(answer.data().toString()).contains("learning=false", "learning=true");
         assertThat(answer.text())
-                .endsWith("\np1 is learning the results from before it lost its journal;"
+                .endsWith("\np1 is learning the results that it has missed or lost;"
                         + " do not replace another disk yet\n");
     }
 

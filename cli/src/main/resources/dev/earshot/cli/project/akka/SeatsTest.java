@@ -45,7 +45,7 @@ class SeatsTest {
         var addresses = Stream.generate(CompletableFuture<URI>::new).limit(running).toList();
         Behavior<Void> guardian = Behaviors.setup(context -> {
             for (int p = 0; p < running; p++) {
-                var algorithm = MemberBehavior.of(@protocol@<String>::new).firstStart(true);
+                var algorithm = MemberBehavior.of(@protocol@<String>::new);
                 context.spawn(Seats.create(algorithm, 3, p, 0, addresses.get(p)::complete), "p" + p);
             }
             return Behaviors.empty();
@@ -55,6 +55,7 @@ class SeatsTest {
                 "akka.coordinated-shutdown.exit-jvm", "off",
                 "claim-timeout", "2m",
                 "earshot.member.nodes", List.of(),
+                "earshot.member.first-start", system == null,
                 "earshot.member.journal", journals.toString());
         system = ActorSystem.create(guardian, "test", ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()));
         nodes = addresses.stream().map(it -> it.orTimeout(2, TimeUnit.MINUTES).join()).toList();
