@@ -146,7 +146,7 @@ public final class GroupBuilder<I, O> {
      */
     public GroupBuilder<I, O> serialised(Class<?> values) {
         MessageCodec codec = MessageCodec.of(protocol, values);
-        sendable = new SendableValues(codec, Codec.ofOutputs(protocol, values));
+        sendable = new SendableValues(codec, Codec.ofOutputs(protocol, values), values);
         through = transport -> new SerialisingTransport(codec, transport);
         return this;
     }

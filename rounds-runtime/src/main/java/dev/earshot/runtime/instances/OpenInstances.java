@@ -20,7 +20,10 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     private static final long HOPE = 2_000_000_000;
 
     private final Map<InstanceId, UndecidedInstance<P>> undecided = new LinkedHashMap<>();
+
+    /** The names of all in order, from when the member is full until it is half empty; otherwise none. */
     private final NavigableSet<InstanceId> names = new TreeSet<>();
+
     private final int most;
     private final PeerQuotas quotas;
     private final OrphanedInstances orphans;
@@ -73,14 +76,20 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     public void add(UndecidedInstance<P> it) {
         quotas.opened(it.origin, it.name.instance());
         undecided.put(it.name, it);
-        names.add(it.name);
+        if (!names.isEmpty()) {
+            names.add(it.name);
+        }
     }
 
     /** Returns whether the instance was open. */
     public boolean remove(UndecidedInstance<P> it) {
         quotas.closed(it.origin);
         orphans.remove(it.name);
-        names.remove(it.name);
+        if (names.size() <= most / 2) {
+            names.clear();
+        } else {
+            names.remove(it.name);
+        }
         return undecided.remove(it.name, it);
     }
 
@@ -119,6 +128,9 @@ public final class OpenInstances<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isAmongLowest(InstanceId name, long count) {
+        if (names.isEmpty()) {
+            names.addAll(undecided.keySet());
+        }
         if (names.higher(name) == null) {
             return false;
         }

@@ -10,11 +10,15 @@ import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.types.TypeResolver;
+import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.specs.lockstep.StateFields;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the states and results of an algorithm are stored. Immutable, so journals can share it.
@@ -50,12 +54,17 @@ public final class JournalCodecs {
     private final boolean hasAliases;
     private final boolean hasTrustedTypes;
 
+    /** For each field, the values that need no trial. */
+    private final List<Predicate<@Nullable Object>> trustedValues;
+
     private JournalCodecs(Protocol<?> protocol, Class<?> values) {
         this.states = Codec.ofStates(protocol, values);
         this.results = Codec.ofOutputs(protocol, values);
         this.hasAliases = AliasCodec.isNeeded(protocol);
-        this.hasTrustedTypes = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type())).stream()
-                .allMatch(TrustedTypes::includes);
+        List<ValueType> types = ProtocolStructure.fields(protocol, TypeResolver.of(protocol.type()));
+        this.hasTrustedTypes = types.stream().allMatch(TrustedTypes::includes);
+        this.trustedValues =
+                types.stream().map(it -> TrustedTypes.valuesOf(it, values)).toList();
     }
 
     /**
@@ -75,7 +84,7 @@ public final class JournalCodecs {
 
     /** Throws an {@link UnwritableValueException} unless the state can be stored and read back. */
     public <P> void requireWritable(StateFields<P> fields, P process) {
-        if (hasTrustedTypes && fields.isPlain(process)) {
+        if ((hasTrustedTypes || hasTrustedValues(fields.held(process))) && fields.isPlain(process)) {
             return;
         }
         try {
@@ -83,6 +92,15 @@ public final class JournalCodecs {
         } catch (RuntimeException e) {
             throw new UnwritableValueException("store its state", e);
         }
+    }
+
+    private boolean hasTrustedValues(Object[] state) {
+        for (int i = 0; i < state.length; i++) {
+            if (!trustedValues.get(i).test(state[i])) {
+                return false;
+            }
+        }
+        return true;
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {

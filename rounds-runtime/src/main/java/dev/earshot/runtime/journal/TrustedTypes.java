@@ -11,9 +11,13 @@ import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the types whose plain values can be stored and read back without a trial. A type variable is none, since a cast
@@ -26,6 +30,8 @@ final class TrustedTypes {
     /** Loads the record, loads a parameter, and stores it. */
     private static final int ASSIGNMENT = 3;
 
+    private static final Set<Class<?>> SIMPLE = Set.of(Integer.class, Long.class, Boolean.class, String.class);
+
     private TrustedTypes() {}
 
     static boolean includes(ValueType type) {
@@ -33,6 +39,22 @@ final class TrustedTypes {
                 .first(part -> part.kind() == ValueKind.VARIABLE
                         || (part.kind() == ValueKind.RECORD && !onlyAssigns(part.raw())))
                 .isEmpty();
+    }
+
+    /**
+     * Tells the plain values of a field that need no trial. For a type variable, those are the ones of exactly the class that
+     * it stands for, if that is a number or a string.
+     */
+    static Predicate<@Nullable Object> valuesOf(ValueType field, Class<?> variable) {
+        if (includes(field)) {
+            return any -> true;
+        } else if (field.kind() == ValueKind.VARIABLE && SIMPLE.contains(variable)) {
+            return value -> value == null || variable.isInstance(value);
+        } else if (field.raw() == Optional.class) {
+            Predicate<@Nullable Object> content = valuesOf(field.content(), variable);
+            return value -> value == null || content.test(((Optional<?>) value).orElse(null));
+        }
+        return any -> false;
     }
 
     /** Whether the canonical constructor is the one that the compiler writes. */

@@ -6,7 +6,6 @@ import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.UnwritableValueException;
 import dev.earshot.specs.api.Internal;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,32 +23,45 @@ public final class SendableValues {
     private final MessageCodec messages;
     private final Codec<Object> results;
 
-    /** For the algorithm of these codecs. */
-    public SendableValues(MessageCodec messages, Codec<Object> results) {
+    /** The class that the type variable stands for, if its values always fit; otherwise that of no value. */
+    private final Class<?> number;
+
+    /** For the algorithm of these codecs, whose type variable stands for these values. */
+    public SendableValues(MessageCodec messages, Codec<Object> results, Class<?> values) {
+        this.number = values == Integer.class || values == Long.class ? values : Void.class;
         this.messages = messages;
         this.results = results;
     }
 
     /** Checks all steps of the process from now on. */
     public void guard(ProcessContext<?> context) {
-        context.checkMessages((message, round) -> require(
-                "send a message",
-                "let the round send less, such as hashes or keys",
-                out -> messages.write(round, message, out)));
+        ByteWriter out = new ByteWriter();
+        context.checkMessages((message, round) -> {
+            if (!number.isInstance(message)) {
+                require(
+                        "send a message",
+                        "let the round send less, such as hashes or keys",
+                        out,
+                        () -> messages.write(round, message, out));
+            }
+        });
         context.checkResults(result -> {
+            if (number.isInstance(result)) {
+                return;
+            }
             String remedy = "decide a hash or a key";
-            require("send its result", remedy, out -> results.writeForOthers(result, out));
+            require("send its result", remedy, out, () -> results.writeForOthers(result, out));
             if (context.tells()) {
                 // a result that is told travels as a message, which holds no null
-                require("tell its result", remedy, out -> messages.writeOutput(result, out));
+                require("tell its result", remedy, out, () -> messages.writeOutput(result, out));
             }
         });
     }
 
-    private static void require(String task, String remedy, Consumer<ByteWriter> writing) {
-        ByteWriter out = new ByteWriter();
+    private static void require(String task, String remedy, ByteWriter out, Runnable writing) {
+        out.cut(0);
         try {
-            writing.accept(out);
+            writing.run();
         } catch (RuntimeException e) {
             throw new UnwritableValueException(task, e);
         }

@@ -104,7 +104,7 @@ public final class Wire {
         this.inputs = Codec.ofInputs(protocol, values);
         this.outputs = Codec.ofOutputs(protocol, values);
         this.rules = protocol.inputs();
-        this.sendable = new SendableValues(messages, outputs);
+        this.sendable = new SendableValues(messages, outputs, values);
         this.identity = identity;
         this.trailers = new HelloTrailerFormat(identity);
     }
