@@ -272,7 +272,7 @@ public final class Spec<P> {
      * <p>Without this statement and {@link #forbidTelling}, results are told if they are the decisions of a
      * {@link DecidingProcess}, those two claims are stated, and a few fixed runs show no claim that a told result breaks.
      * A told result bypasses an {@code output()} of your own, with its conditions and its fields, so that needs this
-     * statement. Results are never told among liars who may change between rounds.
+     * statement. Among liars no result is told, with or without it.
      *
      * <pre>{@code
      * spec.invariant("a decision is held", g -> g.forAll(p -> !p.decided() || p.decided(p.x)));

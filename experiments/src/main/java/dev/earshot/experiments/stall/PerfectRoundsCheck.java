@@ -106,10 +106,7 @@ final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
     private boolean hasResults(Lockstep<P> run, PidSet live) {
         long count = live.stream().filter(p -> run.output(p).isPresent()).count();
         return count == live.size()
-                || (count > 0
-                        && mayTell
-                        && protocol.telling().isOn()
-                        && count >= protocol.telling().witnesses(run.now().at(Pid.of(0))));
+                || (count > 0 && mayTell && protocol.telling().isOn());
     }
 
     private boolean mayClose(Lockstep<P> run, PidSet live) {

@@ -116,7 +116,6 @@ public final class PhaseKing extends CoordinatedProcess<Boolean, Boolean> {
                     .from("f phases are over", g -> g.forAll(p -> g.phase() == p.f))
                     .then("the last king is next", g -> g.forAll(p -> g.phase() == p.f))
                     .then("all have decided", Consensus.allDecided());
-            spec.allowTelling("a decision comes after f + 1 kings, and is held");
         }
 
         /** Whether all kings so far were faulty. */

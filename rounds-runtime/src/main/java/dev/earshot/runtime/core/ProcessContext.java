@@ -366,14 +366,6 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         return enforced == null ? 1 : policy.repeat();
     }
 
-    /**
-     * Whether a process that comes too late will be told a result that it can believe. Among liars it needs several
-     * tellers, and those may crash.
-     */
-    public boolean believesOneTeller() {
-        return !protocol.isAltered() && tells();
-    }
-
     /** Whether this process accepts such a message of a round. Silence is true whichever rules its receiver has. */
     boolean expects(NullMessage message) {
         return message == NullMessage.SILENCE || enforced != null || blocks != null || regime.announcesAlways();

@@ -62,9 +62,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     /** The originals of altered messages; null while there is none. */
     private Map<Original, Object> originals;
 
-    /** The results that were told among liars; null while there is none. */
-    private PeerDecisionTally tally;
-
     RoundMachine(ProcessContext<P> context, Effects effects, SeededCoins.Listener tosses) {
         this(new SeededCoins(tosses, context.script == null ? null : context.script.coins()), context, effects);
     }
@@ -139,7 +136,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     public void renew() {
         context.protocol.fields().copy(context.pristine, host.process());
         host.moveTo(0);
-        tally = null;
         clear();
     }
 
@@ -325,25 +321,16 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
 
     /**
      * Another process told its result. Without a result of its own this one leaves with that, if the algorithm lets
-     * results be {@linkplain Spec#allowTelling told}. If it tolerates f liars, f + 1 must tell the same.
+     * results be {@linkplain Spec#allowTelling told}.
      */
     public void told(int from, Object value, long time) {
         if (hasOutput()) {
             peerDone(from, time);
-        } else if (isFromOther(from) && value != null && context.tells() && isConfirmed(from, value)) {
+        } else if (isFromOther(from) && value != null && context.tells()) {
             at(time);
             effects.learned(from, value);
             end(End.LEARNED);
         }
-    }
-
-    private boolean isConfirmed(int from, Object value) {
-        int witnesses = context.protocol.telling().witnesses(process());
-        if (witnesses == 1) {
-            return true;
-        }
-        tally = tally == null ? new PeerDecisionTally() : tally;
-        return tally.add(from, value) >= witnesses;
     }
 
     /**

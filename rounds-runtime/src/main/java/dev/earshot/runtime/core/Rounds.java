@@ -570,7 +570,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Nobody asked so far: send, in case someone waits who could not ask; leave in the end. */
     private void quietTimeout() {
-        if (context.believesOneTeller() && afterwards.isTimeToLeave()) {
+        if (context.tells() && afterwards.isTimeToLeave()) {
             // without telling, it would set another timer
             help.report(RuntimeRule.TELLING);
             end(End.LINGERED);
@@ -597,7 +597,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             end(End.ALL_DONE);
             return true;
         }
-        if (sidelined != null && sidelined.areAllThatWork() && context.believesOneTeller()) {
+        if (sidelined != null && sidelined.areAllThatWork() && context.tells()) {
             end(End.LINGERED);
             return true;
         }
@@ -606,7 +606,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private boolean leaveIfOnlySuspectsWork() {
         PidSet suspected = effects.suspected();
-        if (context.believesOneTeller()
+        if (context.tells()
                 && context.suspicion.applies(suspected)
                 && context.suspicion.areOthersDone(suspected, others)) {
             end(End.LINGERED);

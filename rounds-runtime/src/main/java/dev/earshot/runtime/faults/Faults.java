@@ -6,7 +6,6 @@ import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -375,16 +374,6 @@ public final class Faults {
         /** The message as it arrives at this process, possibly altered. */
         public Object arriving(int sender, int round, Object sent) {
             return faults.conditions.network.adversary().lies().arriving(sender, round, sent, random);
-        }
-
-        /**
-         * A told result as it arrives at this process, possibly altered.
-         *
-         * @hidden
-         */
-        @Internal
-        public Object told(Protocol<?> protocol, int size, int sender, Object result) {
-            return faults.conditions.network.adversary().lies().told(protocol, size, sender, result, random);
         }
 
         /** Whether the message is sent once more. */

@@ -1,7 +1,6 @@
 package dev.earshot.runtime.faults;
 
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
@@ -10,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The processes whose messages and told results are altered, independently for each receiver. A message from a process to itself is
+ * The processes whose messages are altered, independently for each receiver. A message from a process to itself is
  * never altered.
  *
  * @param probability the probability that a liar's message is replaced by a random one, which may equal it
@@ -53,18 +52,6 @@ public record Lies(PidSet liars, double probability, List<Domains.OfMessages> me
 
     private boolean isLie(int from, RandomGenerator random) {
         return liars.contains(from) && random.nextDouble() < probability;
-    }
-
-    /** A result of a type whose values cannot be made up stays as it is. */
-    Object told(Protocol<?> protocol, int n, int from, Object result, RandomGenerator random) {
-        if (!isLie(from, random)) {
-            return result;
-        }
-        try {
-            return Domains.ofResults(protocol, n, inputs(protocol, n)).drawn(result, random);
-        } catch (IllegalArgumentException | ProtocolException noDomain) {
-            return result;
-        }
     }
 
     Object arriving(int from, int round, Object sent, RandomGenerator random) {

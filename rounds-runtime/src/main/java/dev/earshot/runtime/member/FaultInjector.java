@@ -42,8 +42,6 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
             @Nullable Object payload) {}
 
     private final Faults.Sender faults;
-    private final Protocol<P> protocol;
-    private final int n;
     private final RoundOrder order;
     private final double rate;
     private final long skew;
@@ -66,11 +64,8 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
     private long released = Long.MIN_VALUE;
 
     /** See {@link MemberMachine.Builder#syncTime} and {@link MemberMachine.Builder#overseen}. */
-    FaultInjector(
-            Faults.Sender faults, Protocol<P> protocol, int n, @Nullable LongSupplier syncNanos, boolean overseen) {
+    FaultInjector(Faults.Sender faults, Protocol<P> protocol, @Nullable LongSupplier syncNanos, boolean overseen) {
         this.faults = faults;
-        this.protocol = protocol;
-        this.n = n;
         this.order = protocol.roundOrder();
         this.rate = faults.rate();
         this.skew = faults.skew();
@@ -134,11 +129,6 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
     @Override
     public Object arriving(int from, int round, Object sent) {
         return faults.isFaultless() ? sent : faults.arriving(from, round, sent);
-    }
-
-    @Override
-    public Object told(int from, Object result) {
-        return faults.isFaultless() ? result : faults.told(protocol, n, from, result);
     }
 
     @Override

@@ -38,11 +38,6 @@ interface MemberInterceptor<P extends RoundProcess<?, ?>> {
         return sent;
     }
 
-    /** A result that another process tells, as this process gets it. */
-    default Object told(int from, Object result) {
-        return result;
-    }
-
     default void tick(MemberMachine<P> member, long now) {
         member.expireTimers(now);
         member.endTick(now);

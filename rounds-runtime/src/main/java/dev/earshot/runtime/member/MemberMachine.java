@@ -209,7 +209,6 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             return new FaultInjector<>(
                     faults == null ? Faults.seeded(0).from(context.self(), context.n()) : faults,
                     context.protocol(),
-                    context.n(),
                     syncNanos,
                     overseen);
         }

@@ -72,7 +72,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         } else if (it.result != null) {
             machine.peerDone(from, clock);
         } else if (context.tells()) {
-            machine.told(from, environment.told(from, payload), clock);
+            machine.told(from, payload, clock);
         } else {
             gone(it, from);
         }

@@ -126,8 +126,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.shared = new SharedInputs(peers, outbox::add);
         this.orphans = new OrphanedInstances(peers, now);
         this.undecided = new OpenInstances<>(context.n(), settings.mostInstances(), orphans, this::machine, now);
-        // catching up and reading take the word of one peer
-        this.tells = context.tells() && !blueprint.protocol.isAltered();
+        this.tells = context.tells();
         this.histories = new GroupHistories(
                 peers,
                 count,

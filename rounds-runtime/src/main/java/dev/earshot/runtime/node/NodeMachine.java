@@ -141,7 +141,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         long mark = isNew ? 0 : AdmissionState.read(note).mark();
         MajorityReliance majority = new MajorityReliance(blueprint, context, notices);
         this.standing = new JournalStanding(
-                majority.getAsBoolean(), context.believesOneTeller(), doubtAtStart(settings.founding(), mark), mark);
+                majority.getAsBoolean(), context.tells(), doubtAtStart(settings.founding(), mark), mark);
         this.links = new PeerAdmission(
                 n,
                 self,
@@ -156,7 +156,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 random,
                 notices::complain);
         this.consent = new OperatorConsent(
-                links, blueprint.protocol, majority.getAsBoolean(), context.believesOneTeller(), n, disk, notices);
+                links, blueprint.protocol, majority.getAsBoolean(), context.tells(), n, disk, notices);
         this.mostHeld = 3 * settings.mostInstances();
         refuseIfWentBack();
         if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {

@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -225,8 +224,6 @@ class ToldResultsTest {
         EffectList process = EffectList.at(ProcessContext.of(protocol, 4, Pid.of(0), policy));
         List<Effect> effects = new ArrayList<>(process.on(new Event.Started(0, true, 0)));
         for (int i = 0; i < told.length; i++) {
-            // to say it twice is no second witness
-            effects.addAll(process.on(new Event.Told(1, i + 1, told[i])));
             effects.addAll(process.on(new Event.Told(1, i + 1, told[i])));
         }
         return effects.stream()
@@ -236,32 +233,15 @@ class ToldResultsTest {
     }
 
     @Test
-    void among_f_lasting_liars_it_takes_f_plus_one_equal_words_under_any_rules() {
+    void one_word_counts_without_liars_and_none_among_them_under_any_rules() {
         for (RoundPolicy policy :
                 List.of(POLICY, RuleSet.parse("plain + telling").over(POLICY))) {
-            assertThat(taken(ONE_LIAR, policy, false)).isEmpty();
-            assertThat(taken(ONE_LIAR, policy, false, true)).isEmpty();
-            assertThat(taken(ONE_LIAR, policy, false, true, true)).contains(true);
+            assertThat(taken(ToyWitnessVote.assuming(spec -> {}), policy, true)).contains(true);
+            assertThat(taken(ONE_LIAR, policy, true, true, true)).isEmpty();
         }
     }
 
-    @Test
-    void no_word_counts_if_the_liars_may_change() {
-        assertThat(taken(
-                        ToyWitnessVote.assuming(spec -> spec.assume(ValueFaults.safeKernelOfAllBut(p -> p.f))),
-                        POLICY,
-                        false))
-                .isEmpty();
-        assertThat(taken(
-                        ToyWitnessVote.assuming(spec -> spec.assume(ValueFaults.atMostLiars(p -> p.f))),
-                        POLICY,
-                        false,
-                        false,
-                        false))
-                .isEmpty();
-    }
-
-    /** p3 is cut off until the others have decided and left, and some of these alter all that they say. */
+    /** p3 is cut off until the others have decided, and some of these alter all that they say. */
     private static Episode<?> withLatecomer(PidSet liars, long seed) {
         Faults faults = Faults.seeded(seed)
                 .network(Network.FAULTLESS.withAdversary(new Adversary(0, 0, Lies.of(ONE_LIAR, 4, liars, 1))))
@@ -273,11 +253,11 @@ class ToldResultsTest {
     }
 
     @Test
-    void a_simulated_liar_alters_told_results_in_vain() {
+    void among_liars_a_latecomer_computes_its_result() {
         for (long seed = 0; seed < 10; seed++) {
             Episode<?> episode = withLatecomer(PidSet.of(Pid.of(0)), seed);
 
-            assertThat(episode.result(3).orElseThrow().learnedFrom()).isNotNegative();
+            assertThat(episode.result(3).orElseThrow().learnedFrom()).isNegative();
             assertThat(episode.result(3))
                     .map(Episode.Result::value)
                     .as("seed %d", seed)
@@ -287,7 +267,7 @@ class ToldResultsTest {
     }
 
     @Test
-    void among_liars_a_decided_process_stays_since_the_other_tellers_may_crash() {
+    void among_liars_a_decided_process_stays_for_those_that_need_its_messages() {
         Faults faults = network(0).isolate(5, Pid.of(3), Pid.of(4));
         Simulation<ToyWitnessVote> simulation = new Simulation<>(ONE_LIAR, 5, POLICY, faults, 0);
         simulation.plan(List.of(new Incident.Crash(90 * SECOND, 0), new Incident.Crash(90 * SECOND, 1)));
@@ -298,20 +278,5 @@ class ToldResultsTest {
 
         assertThat(episode.result(3)).map(Episode.Result::value).contains(true);
         assertThat(episode.result(4)).map(Episode.Result::value).contains(true);
-    }
-
-    @Test
-    void more_liars_than_are_assumed_can_forge_a_result_and_the_monitor_says_so() {
-        List<Episode<?>> forged = LongStream.range(0, 10)
-                .<Episode<?>>mapToObj(seed -> withLatecomer(PidSet.of(Pid.of(0), Pid.of(1)), seed))
-                .filter(episode -> episode.result(3).map(Episode.Result::value).equals(Optional.of(false)))
-                .toList();
-
-        assertThat(forged)
-                .isNotEmpty()
-                .allSatisfy(episode -> assertThat(episode.broken())
-                        .map(it ->
-                                it.violation().claim() + ": " + it.violation().falsePart())
-                        .contains("agreement: p3 took the result false, which no process has output"));
     }
 }

@@ -100,7 +100,7 @@ class JournalsInDoubtTest {
         }
     }
 
-    /** Its results are told, but one teller may lie. */
+    /** It allows telling, but one teller may lie. */
     static final class Deceived extends ToyCounting {
         Deceived() {
             super(Place.NOWHERE);

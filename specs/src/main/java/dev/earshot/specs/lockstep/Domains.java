@@ -4,7 +4,6 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.types.Atom;
 import dev.earshot.specs.engine.types.ObjectReflection;
 import dev.earshot.specs.engine.types.RecordReflection;
@@ -141,22 +140,7 @@ public final class Domains {
     public static OfMessages ofMessages(Protocol<?> protocol, int kind, int n, List<Object> inputs) {
         TypeResolver scope = TypeResolver.of(protocol.type());
         String owner = "messages of " + protocol.name() + "." + protocol.roundName(kind) + " are";
-        return ofLies(ProtocolStructure.messages(protocol, scope).get(kind), scope, owner, n, inputs);
-    }
-
-    /**
-     * What a liar may tell in place of a result.
-     *
-     * @throws IllegalArgumentException if no domain is known for the type of outputs
-     * @hidden
-     */
-    @Internal
-    public static OfMessages ofResults(Protocol<?> protocol, int n, List<Object> inputs) {
-        TypeResolver scope = TypeResolver.of(protocol.type());
-        return ofLies(scope.output(), scope, "results of " + protocol.name() + " are", n, inputs);
-    }
-
-    private static OfMessages ofLies(ValueType type, TypeResolver scope, String owner, int n, List<Object> inputs) {
+        ValueType type = ProtocolStructure.messages(protocol, scope).get(kind);
         Domains small = new Domains(n, inputs, LARGEST_ALTERED, scope.input(), owner, "altering messages");
         Map<Object, Object> values = new LinkedHashMap<>();
         try {

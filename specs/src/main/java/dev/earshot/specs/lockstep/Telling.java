@@ -2,21 +2,13 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.IntTerm;
-import dev.earshot.specs.PairClaim;
-import dev.earshot.specs.RoundPredicate;
-import dev.earshot.specs.RoundPredicate.HeardOfForm;
-import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
-import dev.earshot.specs.RoundPredicate.HeardOfForm.Shape;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.TellingStatement;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.engine.parts.SequenceSide;
-import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.sequence.Sequence;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The author has not forbidden it.
  *   <li>Outputs are claimed to agree, and to be irrevocable.
- *   <li>No message is altered, or the assumptions bound the liars of a whole run.
+ *   <li>No message is altered. A liar could forge a result, and a told process leaves those who need its messages.
  *   <li>The author has allowed it. Or else the result is the decision of a {@link DecidingProcess}, and
  *       {@link TellingProbe} finds no claim that a told result breaks. An {@code output()} of the author's may have
  *       conditions and fields, which a told result would bypass unseen by any claim.
@@ -63,7 +55,6 @@ public final class Telling<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Supplier<Optional<Protocol<P>>> shipped;
     private final Spec<P> spec;
-    private final List<IntTerm<P>> liarBounds;
     private final boolean isPossible;
     private final boolean isStated;
 
@@ -82,26 +73,9 @@ public final class Telling<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.shipped = shipped;
         this.spec = protocol.spec();
-        this.liarBounds = spec.assumptions().stream()
-                .filter(assumption -> !assumption.rounds().contains(false))
-                .flatMap(assumption -> lastingLiars(assumption).stream())
-                .toList();
         this.isStated = spec.telling().isPresent();
         boolean isMeant = isStated ? !isForbidden() : !hasOwnOutput();
-        this.isPossible = isMeant && spec.agreesOnOutput() && areLiarsBounded();
-    }
-
-    /** The number of liars, if the assumption keeps them the same in all rounds. */
-    private static <P> Optional<IntTerm<P>> lastingLiars(Assumption<P> assumption) {
-        return assumption
-                .named()
-                // the form of an author's own predicate is not trusted
-                .filter(it -> it.getClass().getPackageName().equals(ValueFaults.class.getPackageName()))
-                .filter(RoundPredicate::isAboutAltered)
-                .map(RoundPredicate::form)
-                .filter(form -> form.shape() == Shape.KERNEL_ALIVE
-                        || (form.shape() == Shape.LIARS && form.dependsOn() == DependsOn.POSITIONS))
-                .flatMap(HeardOfForm::number);
+        this.isPossible = isMeant && spec.agreesOnOutput() && !isAmongLiars();
     }
 
     /** Whether results are told. The first call may run the probe. */
@@ -168,55 +142,14 @@ public final class Telling<P extends RoundProcess<?, ?>> {
         return spec.telling().filter(it -> !it.isAllowed()).isPresent();
     }
 
-    /** Whether enough equal words always include an honest one. They do not if each round may have other liars. */
-    public boolean areLiarsBounded() {
-        return !protocol.isAltered() || !liarBounds.isEmpty();
+    /** Whether liars rule telling out, whatever the author has stated. */
+    public boolean isAmongLiars() {
+        return protocol.isAltered();
     }
 
-    /**
-     * How many others must tell this process the same result: one more than may lie in a whole run.
-     *
-     * @param process after {@code init}, which may set the field that an assumption reads
-     */
-    public int witnesses(P process) {
-        return Math.max(0, Math.min(liars().of(process), process.n())) + 1;
-    }
-
-    /** How many may lie in a whole run. */
-    private IntTerm<P> liars() {
-        IntTerm<P> withoutBound = protocol.isAltered() ? p -> p.n() : p -> 0;
-        return liarBounds.stream()
-                .reduce((one, other) -> p -> Math.min(one.of(p), other.of(p)))
-                .orElse(withoutBound);
-    }
-
-    /**
-     * The step claims without which the {@link #witnesses} may all be liars, each under a name that states it.
-     *
-     * <p>A process that lags reads a bound in its own state, so no round may change one. An engine that is given the
-     * class reads the bounds of the class's own specification, so those must allow for all who lie under this one.
-     */
-    public Spec<P> witnessConditions() {
-        Spec<P> conditions = new Spec<>(protocol.rounds(), protocol.roundOrder());
-        if (!protocol.isAltered()) {
-            return conditions;
-        }
-        Optional<Telling<P>> ofClass = shipped.get().map(Protocol::telling).filter(it -> it != this && it.isPossible);
-        Stream.concat(liarBounds.stream(), ofClass.stream().flatMap(it -> it.liarBounds.stream()))
-                .map(Telling::isConstant)
-                .reduce((one, other) -> (before, after) -> one.holds(before, after) && other.holds(before, after))
-                .ifPresent(claim -> conditions.step("the bound on the liars is constant", claim));
-        ofClass.ifPresent(it -> conditions.step(
-                "the specification of the class itself allows for so many liars", isAtMost(liars(), it.liars())));
-        return conditions;
-    }
-
-    private static <P extends RoundProcess<?, ?>> PairClaim<P> isConstant(IntTerm<P> bound) {
-        return (before, after) -> before.forAll(p -> bound.of(p) == bound.of(after.at(p)));
-    }
-
-    private static <P extends RoundProcess<?, ?>> PairClaim<P> isAtMost(IntTerm<P> one, IntTerm<P> other) {
-        return (before, after) -> before.forAll(p -> one.of(p) <= other.of(p));
+    /** Whether these claims allow for liars, while the class itself expects none and believes whatever it is told. */
+    public boolean mayBeForged() {
+        return isAmongLiars() && mayHappen();
     }
 
     /** The names of the claims that the author makes of computed results only. */

@@ -206,8 +206,10 @@ class TellingTest {
                         + " state the claims first");
     }
 
-    static Stream<Specification<ToyWitnessVote>> changingLiars() {
+    static Stream<Specification<ToyWitnessVote>> liars() {
         return Stream.of(
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f)),
+                spec -> spec.assume(ValueFaults.synchronousByzantine(p -> p.f)),
                 spec -> spec.assume(ValueFaults.atMostLiars(p -> p.f)),
                 spec -> spec.assume(ValueFaults.atMostAltered(p -> p.f)),
                 spec -> spec.assume(ValueFaults.safeKernelOfAllBut(p -> p.f)),
@@ -217,29 +219,13 @@ class TellingTest {
     }
 
     @ParameterizedTest
-    @MethodSource("changingLiars")
-    void nobody_tells_among_liars_who_may_change_even_if_it_is_allowed(Specification<ToyWitnessVote> assumption) {
+    @MethodSource("liars")
+    void nobody_tells_among_liars_even_if_it_is_allowed(Specification<ToyWitnessVote> assumption) {
         Protocol<?> protocol = ToyWitnessVote.assuming(spec -> {
             assumption.specify(spec);
             spec.allowTelling();
         });
 
         assertThat(protocol.telling().isOn()).isFalse();
-    }
-
-    static Stream<Specification<ToyWitnessVote>> lastingLiars() {
-        return Stream.of(
-                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f)),
-                spec -> spec.assume(ValueFaults.synchronousByzantine(p -> p.f)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("lastingLiars")
-    void among_f_lasting_liars_one_more_must_tell(Specification<ToyWitnessVote> assumption) {
-        Protocol<ToyWitnessVote> protocol = ToyWitnessVote.assuming(assumption);
-        Lockstep<ToyWitnessVote> seven = Lockstep.start(protocol, List.of(true, true, true, true, true, true, true));
-
-        assertThat(protocol.telling().isOn()).isTrue();
-        assertThat(protocol.telling().witnesses(seven.now().processes().get(0))).isEqualTo(3);
     }
 }

@@ -71,8 +71,6 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
         functions.retainAll(system.functions());
         Optional<List<GuidedClaim>> consensus =
                 protocol.spec().agreesOnOutput() ? Optional.empty() : claims(consensus());
-        Optional<List<GuidedClaim>> witnessConditions =
-                claims(protocol.telling().witnessConditions());
         List<GuidedClaim> claims = withGoals(system.claims(), system.terminations());
         return redirected(claims, functions)
                 .map(redirected -> new OutputReading(
@@ -82,8 +80,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                         claims,
                         redirected,
                         consensus.map(both -> both.get(0)),
-                        consensus.map(both -> both.get(1)),
-                        witnessConditions));
+                        consensus.map(both -> both.get(1))));
     }
 
     private Optional<Datum> output(Var p, int round) {

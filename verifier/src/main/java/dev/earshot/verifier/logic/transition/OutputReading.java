@@ -27,8 +27,6 @@ import org.jspecify.annotations.NullMarked;
  *     cannot be told
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
- * @param witnessConditions the step claims without which liars may suffice to tell a result; absent if they cannot be
- *     read
  */
 @NullMarked
 public record OutputReading(
@@ -38,8 +36,7 @@ public record OutputReading(
         List<GuidedClaim> claims,
         List<GuidedClaim> redirected,
         Optional<GuidedClaim> agreement,
-        Optional<GuidedClaim> irrevocability,
-        Optional<List<GuidedClaim>> witnessConditions) {
+        Optional<GuidedClaim> irrevocability) {
     /** The process whose output is the result of p: p itself, or the one that has told it. */
     public static final Function SOURCE = Function.of("result-source", List.of(Sort.PID), Sort.PID, Role.STATE);
 
@@ -89,8 +86,6 @@ public record OutputReading(
                 claims.stream().map(claim -> claim.map(change)).toList(),
                 redirected.stream().map(claim -> claim.map(change)).toList(),
                 agreement.map(claim -> claim.map(change)),
-                irrevocability.map(claim -> claim.map(change)),
-                witnessConditions.map(
-                        all -> all.stream().map(claim -> claim.map(change)).toList()));
+                irrevocability.map(claim -> claim.map(change)));
     }
 }

@@ -105,8 +105,8 @@ final class ResultNotes {
 
     private Optional<String> liarsNote() {
         return telling.isStated() && !telling.isForbidden()
-                ? Optional.of("no result is told in spite of allowTelling(), since the assumptions let the liars change"
-                        + " between rounds; assume ValueFaults.onlyFirstLie(f) in all rounds if they stay the same")
+                ? Optional.of("no result is told in spite of allowTelling(), since a liar could forge one; each process"
+                        + " computes its own result, and the statement can go")
                 : Optional.empty();
     }
 
@@ -116,7 +116,7 @@ final class ResultNotes {
         return isConsensus
                         && telling.hasOwnOutput()
                         && !telling.isStated()
-                        && telling.areLiarsBounded()
+                        && !telling.isAmongLiars()
                         && !telling.mightHappen()
                 ? Optional.of(
                         "a process that lags is not told the result, since that would bypass your output() with its"
@@ -128,7 +128,7 @@ final class ResultNotes {
     /** The note on agreement and irrevocability in other words than those of {@link Consensus}. */
     private Optional<String> consensusNote(Set<String> proved, Optional<ClaimsOnOutputs> onOutputs) {
         return onOutputs
-                .filter(any -> !telling.isStated() && telling.areLiarsBounded())
+                .filter(any -> !telling.isStated() && !telling.isAmongLiars())
                 .filter(any -> proved.stream()
                         .anyMatch(name -> ResultPremises.comparesOutputs(problem.protocol(), onOutputs, name)))
                 .filter(it -> it.implyIrrevocability(proved::contains) && it.implyAgreement(proved::contains))

@@ -133,9 +133,8 @@ final class ResultVerdicts {
     }
 
     private ProvisionalVerdicts ofToldResults() {
-        Optional<String> forgery = unprovedWitnessCondition();
-        if (forgery.isPresent()) {
-            return ofForgedResults(forgery.get());
+        if (telling.mayBeForged()) {
+            return ofForgedResults();
         }
         List<? extends Claim<?>> required = telling.claims().stream()
                 .filter(claim -> provedOrGiven.contains(claim.name()) && !ConsensusClaims.justifiesTelling(claim))
@@ -169,28 +168,19 @@ final class ResultVerdicts {
         return proofs.map(it -> it.readsResults(claim)).orElse(true);
     }
 
-    /** The first reason why liars may suffice to make a process take a result. */
-    private Optional<String> unprovedWitnessCondition() {
-        return telling.witnessConditions().claims().stream()
-                .map(Claim::name)
-                .filter(name ->
-                        proofs.filter(it -> it.provesWitnessCondition(name)).isEmpty())
-                .findFirst()
-                .filter(any -> telling.mayHappen());
-    }
-
     /**
      * A forged result need not even agree with the others. It is irrevocable all the same: only a process without a result
      * is told one, and that process keeps it.
      */
-    private ProvisionalVerdicts ofForgedResults(String condition) {
+    private ProvisionalVerdicts ofForgedResults() {
         List<String> unproved = names(
                 telling.claims(),
                 claim -> provedOrGiven.contains(claim.name())
                         && readsResults(claim.name())
                         && !ConsensusClaims.isIrrevocability(claim));
-        String why = ": it is not proved that " + condition + ", so a process that lags may be told a lie";
-        String hint = "assume in the class a bound on the liars that no round changes, or " + forbidding();
+        String why =
+                ": the specification of the class itself expects no liars, so a process that lags may be told a lie";
+        String hint = "assume the liars in the class, or " + forbidding();
         List<ClaimReport> claims = lockstep.claims().stream()
                 .map(claim -> unproved.contains(claim.name()) ? withheld(claim, why, hint) : claim)
                 .toList();

@@ -704,34 +704,12 @@ class ResultVerdictsTest {
         assertThat(advised.telling().isOn()).isTrue();
     }
 
-    private static void assumeLateLiar(Spec<ToyWitnessVote> spec) {
-        spec.assume(ValueFaults.onlyFirstLie(p -> p.phase() < 3 ? 0 : 1));
-    }
-
     @Test
-    void of_results_only_irrevocability_is_proved_if_the_bound_on_the_liars_can_change() {
-        Report report = verify(ToyWitnessVote.assuming(ResultVerdictsTest::assumeLateLiar));
+    void claims_on_results_are_proved_among_liars_whose_bound_changes_since_nobody_is_told() {
+        Report report = verify(ToyWitnessVote.assuming(
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.phase() < 3 ? 0 : 1))));
 
-        assertThat(open(report))
-                .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).hint())
-                        .isEqualTo("assume in the class a bound on the liars that no round changes, or state"
-                                + " spec.forbidTelling()"))
-                .extracting(ClaimReport::name)
-                .containsExactly("nobody decides false", "agreement");
-        assertThat(verdict(report, "irrevocability")).isInstanceOf(Verdict.Proved.class);
-    }
-
-    @Test
-    void they_are_if_only_init_sets_the_bound_or_nobody_is_told() {
-        Report constant =
-                verify(ToyWitnessVote.assuming(spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0))));
-        Report untold = verify(ToyWitnessVote.assuming(spec -> {
-            assumeLateLiar(spec);
-            spec.forbidTelling();
-        }));
-
-        assertThat(open(constant)).isEmpty();
-        assertThat(open(untold)).isEmpty();
+        assertThat(open(report)).isEmpty();
     }
 
     /** The class with these liars, under a test that assumes those. */
@@ -743,31 +721,24 @@ class ResultVerdictsTest {
                 .withClaims(spec -> spec.include(test.spec(), name -> true));
     }
 
-    static Stream<Protocol<ToyWitnessVote>> testsWithMoreLiarsThanTheClass() {
-        Specification<ToyWitnessVote> few = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0));
-        Specification<ToyWitnessVote> many = spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 2 : 0));
-        return Stream.of(
-                tested(few, many),
-                tested(spec -> {}, few),
-                tested(few, spec -> spec.assume(ValueFaults.atMostLiars(p -> 1))));
-    }
+    @Test
+    void of_results_only_irrevocability_is_proved_among_liars_that_a_telling_class_does_not_expect() {
+        Report report = verify(tested(spec -> {}, spec -> spec.assume(ValueFaults.onlyFirstLie(p -> 1))));
 
-    @ParameterizedTest
-    @MethodSource("testsWithMoreLiarsThanTheClass")
-    void no_claim_on_results_is_proved_among_more_liars_than_the_class_expects(Protocol<ToyWitnessVote> tested) {
-        assertThat(open(verify(tested)))
+        assertThat(open(report))
                 .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).why())
-                        .contains(
-                                "it is not proved that the specification of the class itself allows for so many liars"))
+                        .endsWith("the specification of the class itself expects no liars, so a process that lags may"
+                                + " be told a lie"))
                 .extracting(ClaimReport::name)
-                .contains("nobody decides false");
+                .containsExactly("nobody decides false", "agreement");
+        assertThat(verdict(report, "irrevocability")).isInstanceOf(Verdict.Proved.class);
     }
 
     @Test
-    void they_are_among_fewer_liars() {
+    void all_are_if_the_class_expects_any_liar() {
         Report report = verify(tested(
-                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 2 : 0)),
-                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0))));
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 1 : 0)),
+                spec -> spec.assume(ValueFaults.onlyFirstLie(p -> p.f > 0 ? 2 : 0))));
 
         assertThat(open(report)).isEmpty();
     }
@@ -796,14 +767,14 @@ class ResultVerdictsTest {
     }
 
     @Test
-    void allowing_it_among_changing_liars_gets_a_note() {
+    void allowing_it_among_liars_gets_a_note() {
         Report report = verify(ToyWitnessVote.assuming(spec -> {
-            spec.assume(ValueFaults.atMostLiars(p -> 1));
+            spec.assume(ValueFaults.onlyFirstLie(p -> 1));
             spec.allowTelling();
         }));
 
         assertThat(notes(report))
-                .contains("no result is told in spite of allowTelling(), since the assumptions let the liars change"
-                        + " between rounds; assume ValueFaults.onlyFirstLie(f) in all rounds if they stay the same");
+                .contains("no result is told in spite of allowTelling(), since a liar could forge one; each process"
+                        + " computes its own result, and the statement can go");
     }
 }

@@ -79,11 +79,6 @@ public final class ResultProofs {
         return !obligations(claim).isEmpty();
     }
 
-    /** Whether the {@linkplain OutputReading#witnessConditions condition on the tellers} of this name is proved. */
-    public boolean provesWitnessCondition(String name) {
-        return named(output.witnessConditions().orElse(List.of()), name).anyMatch(this::holdsInEachStep);
-    }
-
     private boolean holdsInEachStep(GuidedClaim step) {
         return step.at().stream()
                 .allMatch(at -> at.formula().equals(Literal.TRUE)
