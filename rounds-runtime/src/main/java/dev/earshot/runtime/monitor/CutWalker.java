@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.ToldRunWatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -155,7 +156,7 @@ public final class CutWalker<P extends RoundProcess<?, ?>> {
                 .toList();
         Schedule run =
                 new Schedule(protocol.type().getName(), protocol.parameters(), inputs, List.of(), List.of(), rounds);
-        if (ToldRunWatch.refuting(protocol, run, told).isPresent()) {
+        if (ToldRunWatch.refuting(protocol, run, told, Map.of()).isPresent()) {
             return false;
         }
         graph.addChecked(tellings);

@@ -60,7 +60,7 @@ final class ToldResultsWatch {
                 .filter(it -> computed.stream().allMatch(value -> Content.differ(value, it.getValue())))
                 .findFirst()
                 .map(it -> forged(protocol, schedule, it.getKey(), it.getValue()))
-                .or(() -> ToldRunWatch.refuting(protocol, schedule, unjudged));
+                .or(() -> ToldRunWatch.refuting(protocol, schedule, unjudged, values));
     }
 
     private static <P extends RoundProcess<?, ?>> Trace forged(

@@ -330,6 +330,32 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
                 with(last, run.now(), round, run.now().alive()));
     }
 
+    /** The current state, in which the stopped ones among these are as they ended, and the other stopped ones listen. */
+    Global<P> ended(PidSet processes) {
+        return with(lastOf(processes), run.now(), run.round(), run.now().alive());
+    }
+
+    /** The same before the last round. It has copies, so that a result can show in one of the two states only. */
+    Global<P> endedBefore(PidSet processes) {
+        Map<Pid, ProcessHost<P>> copies = lastOf(processes);
+        copies.replaceAll((p, host) -> copy(host.process(), host.round()));
+        GlobalState<P> before = run.earlier();
+        return with(copies, before, before.round(), before.alive()).hearing(heard);
+    }
+
+    /** As {@link #ended}, where the other stopped ones are deaf. Empty unless the assumptions allow that. */
+    Optional<Global<P>> endedAmongDeaf(PidSet processes) {
+        Map<Pid, ProcessHost<P>> states = new HashMap<>(deaf);
+        states.putAll(lastOf(processes));
+        return isDeafnessAllowed ? Optional.of(with(states, run.now(), run.round(), PidSet.empty())) : Optional.empty();
+    }
+
+    private Map<Pid, ProcessHost<P>> lastOf(PidSet processes) {
+        Map<Pid, ProcessHost<P>> states = new HashMap<>(last);
+        states.keySet().removeIf(p -> !processes.contains(p));
+        return states;
+    }
+
     private GlobalState<P> with(Map<Pid, ProcessHost<P>> others, GlobalState<P> cut, int round, PidSet alive) {
         List<P> processes = new ArrayList<>(cut.processes());
         others.forEach((p, host) -> processes.set(p.index(), host.process()));

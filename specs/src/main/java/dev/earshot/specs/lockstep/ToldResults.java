@@ -27,7 +27,8 @@ import org.jspecify.annotations.NullMarked;
  * Every claim must hold all the same, and its code must not throw.
  *
  * <p>For example, p0 has decided 5, and p3 has {@code limit = 1} and no decision. If p3 is told, claims see {@code
- * decision() == 5} and {@code limit == 1} at p3. No round sees that, so the run itself goes on as it would have.
+ * decision() == 5} and {@code limit == 1} at p3. No round sees that, so the run itself goes on as it would have. If p3 has stopped in an
+ * earlier round, {@link ToldWhileStopped} says what is judged.
  *
  * @param <P> the processes
  * @hidden
@@ -57,7 +58,12 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
      * @param before those who had been told before the last round; only step claims see that
      * @param now those who have been told, among them those of {@code before}
      */
-    public record Choice(Pid teller, PidSet before, PidSet now) {}
+    public record Choice(Pid teller, PidSet before, PidSet now) {
+        /** The same, where nobody but these has been told. */
+        Choice among(PidSet processes) {
+            return new Choice(teller, before.and(processes), now.and(processes));
+        }
+    }
 
     /**
      * A claim with the states that it is evaluated on.
@@ -240,6 +246,11 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
                 .filter(any -> it.holds()));
     }
 
+    /** Whether the claim holds with this choice, or cannot be judged. */
+    boolean holdsWith(ClaimInState<P> given, Choice choice) {
+        return view.of(given).map(it -> holds(it, choice)).orElse(true);
+    }
+
     private boolean holds(ClaimInState<P> it, Choice choice) {
         List<P> told = new ArrayList<>();
         try {
@@ -258,8 +269,7 @@ public final class ToldResults<P extends RoundProcess<?, ?>> {
         Optional<?> result = output(state.at(teller));
         for (Pid p : receivers) {
             P process = state.at(p);
-            // in an observed run, another process may stand in for one that has stopped
-            if (result.isPresent() && process.id().equals(p) && output(process).isEmpty()) {
+            if (result.isPresent() && output(process).isEmpty()) {
                 told.add(process);
                 view.show(process, result);
             }

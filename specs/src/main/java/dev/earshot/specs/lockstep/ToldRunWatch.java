@@ -1,8 +1,10 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
@@ -11,6 +13,7 @@ import dev.earshot.specs.lockstep.ToldResults.ClaimInState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -48,16 +51,38 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
 
     /**
      * An observed run up to the first state in which a claim is false, where each of these processes is told once it
-     * has done its last round and another has an output. Empty if there is no such state.
+     * has done its last round and another has its result as an output. Empty if there is no such state.
+     *
+     * @param values what they were told; one that is missing here is told any output
      */
     public static <P extends RoundProcess<?, ?>> Optional<Trace> refuting(
-            Protocol<P> protocol, Schedule observed, PidSet told) {
+            Protocol<P> protocol, Schedule observed, PidSet told, Map<Pid, Object> values) {
         return refuting(protocol, observed, protocol.telling().claimNames(), watch -> {
             int done = watch.run.round();
-            return watch.violation(
+            List<Choice> choices = watch.choices(
                     stoppedAfter(observed, done - 1).and(told),
-                    stoppedAfter(observed, done).and(told));
+                    stoppedAfter(observed, done).and(told),
+                    values);
+            return watch.violation(choices, () -> choices);
         });
+    }
+
+    /**
+     * The same for a lock-step run, in which this process stops as early as the others cannot notice, and is told. So
+     * it has sent, but not closed, the last round in which another has heard of it.
+     */
+    public static <P extends RoundProcess<?, ?>> Optional<Trace> refutingIfLate(
+            Protocol<P> protocol, Schedule schedule, Pid late) {
+        PidSet told = PidSet.of(late);
+        PidSet others = PidSet.all(schedule.n()).without(late);
+        List<HeardOfSets> rounds = new ArrayList<>(schedule.rounds());
+        boolean isHeardLater = false;
+        for (int round = rounds.size() - 1; round >= 0; round--) {
+            HeardOfSets sets = rounds.get(round);
+            rounds.set(round, sets.observed(isHeardLater ? PidSet.empty() : told));
+            isHeardLater |= others.stream().anyMatch(p -> sets.of(p).contains(late));
+        }
+        return refuting(protocol, schedule.withRounds(rounds), told, Map.of());
     }
 
     /** The processes that did at most this many rounds. */
@@ -120,20 +145,34 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
         return choices.isEmpty() ? choices : List.of(choices.get(Math.floorMod(number, choices.size())));
     }
 
-    /** The same where exactly these are told, by the process that has had an output for longest. */
-    private Optional<Violation> violation(PidSet before, PidSet now) {
-        List<Choice> choice = firstWithOutput(outputsBefore())
-                .or(() -> firstWithOutput(outputs()))
-                .filter(any -> !now.isEmpty())
-                .map(teller -> List.of(new Choice(teller, before, now)))
-                .orElse(List.of());
-        return violation(choice, () -> choice);
+    /** For each different output, those of these processes that were told it, by the one that has had it for longest. */
+    private List<Choice> choices(PidSet before, PidSet now, Map<Pid, Object> values) {
+        List<Choice> choices = new ArrayList<>();
+        if (now.isEmpty()) {
+            return choices;
+        }
+        List<Optional<?>> outputs = outputs();
+        List<Object> seen = new ArrayList<>();
+        for (List<Optional<?>> since : List.of(outputsBefore(), outputs)) {
+            for (Pid teller : PidSet.all(run.n())) {
+                Object value = outputs.get(teller.index()).orElse(null);
+                if (value != null
+                        && since.get(teller.index()).isPresent()
+                        && seen.stream().allMatch(other -> Content.differ(other, value))) {
+                    seen.add(value);
+                    choices.add(new Choice(teller, before, now).among(receivers(now, values, value)));
+                }
+            }
+        }
+        return choices;
     }
 
-    private Optional<Pid> firstWithOutput(List<Optional<?>> outputs) {
-        return PidSet.all(run.n()).stream()
-                .filter(p -> outputs.get(p.index()).isPresent() && run.output(p).isPresent())
-                .findFirst();
+    private static PidSet receivers(PidSet told, Map<Pid, Object> values, Object value) {
+        PidSet receivers = told;
+        for (Pid p : told) {
+            receivers = Content.same(values.getOrDefault(p, value), value) ? receivers : receivers.without(p);
+        }
+        return receivers;
     }
 
     private List<Choice> choices(boolean isStep) {
@@ -146,6 +185,10 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
 
     private List<Optional<?>> outputsBefore() {
         return run.earlier().processes().stream()
+                .map(listener -> run.real()
+                        .flatMap(real -> real.stopped(listener.id()))
+                        .map(ProcessHost::process)
+                        .orElse(listener))
                 .<Optional<?>>map(ToldResults::output)
                 .toList();
     }
@@ -156,8 +199,8 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
         for (Claim<P> claim : claims) {
             if (watched.test(claim.name()) && ClaimWatch.isAsked(protocol, claim, run.round(), run.hasStepped())) {
                 Optional<Choice> breaking = claim.kind() == Claim.Kind.STEP
-                        ? results.breaking(new ClaimInState<>(claim, run.before(), run.now()), inStep.get())
-                        : breaking(claim, inState);
+                        ? breaking(new ClaimInState<>(claim, run.before(), run.now()), inStep.get())
+                        : breaking(new ClaimInState<>(claim, run.initial(), run.now()), inState);
                 if (breaking.isPresent()) {
                     return breaking.map(choice -> violation(claim, choice));
                 }
@@ -166,25 +209,11 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
-    /** Where processes have stopped, it is judged as any other claim, so that their made-up states refute nothing. */
-    private Optional<Choice> breaking(Claim<P> claim, List<Choice> choices) {
-        if (run.real().isEmpty()) {
-            return results.breaking(new ClaimInState<>(claim, run.initial(), run.now()), choices);
-        }
-        ClaimWatch<P> observed = new ClaimWatch<>(protocol, name -> false);
-        return choices.stream()
-                .filter(choice -> observed.check(withTold(claim, choice), run).isPresent())
-                .findFirst();
-    }
-
-    private Claim<P> withTold(Claim<P> claim, Choice choice) {
-        return new Claim.OfState<>(
-                claim.kind(),
-                claim.name(),
-                List.of(),
-                now -> results.breaking(new ClaimInState<>(claim, run.initial(), now), List.of(choice))
-                        .isEmpty(),
-                claim.where());
+    private Optional<Choice> breaking(ClaimInState<P> lockstep, List<Choice> choices) {
+        return run.real()
+                .map(real -> new ToldWhileStopped<>(results, real, lockstep))
+                .map(claim -> choices.stream().filter(claim::isBrokenBy).findFirst())
+                .orElseGet(() -> results.breaking(lockstep, choices));
     }
 
     private Violation violation(Claim<P> claim, Choice choice) {

@@ -2,6 +2,7 @@ package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
@@ -47,6 +48,10 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final OptionalInt telling;
     private Optional<Violation> violation;
     private boolean isOfToldResult;
+    private boolean hasTriedLate;
+
+    /** The run in which a process that stops and is told breaks a claim, if that is the violation. */
+    private Optional<Trace> toldLate = Optional.empty();
 
     /** @param telling selects who is told in this run; empty if nobody is */
     SampledRun(
@@ -105,7 +110,10 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         try {
             run.checkOutputs();
             observer.accept(run);
-            return claims.check(run).or(() -> goodPhases.check(run)).or(this::toldViolation);
+            return claims.check(run)
+                    .or(() -> goodPhases.check(run))
+                    .or(this::toldViolation)
+                    .or(this::lateViolation);
         } catch (StepException e) {
             return Optional.of(Violation.undefined(e));
         }
@@ -120,6 +128,20 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
                 .filter(any -> protocol.telling().mayHappen());
         isOfToldResult = found.isPresent();
         return found;
+    }
+
+    /** At the first output, one process is told that has not got so far. */
+    private Optional<Violation> lateViolation() {
+        if (telling.isEmpty()
+                || hasTriedLate
+                || protocol.telling().results().claims().isEmpty()
+                || PidSet.all(run.n()).stream().allMatch(p -> run.output(p).isEmpty())) {
+            return Optional.empty();
+        }
+        hasTriedLate = true;
+        toldLate = ToldRunWatch.refutingIfLate(protocol, schedule(), Pid.of(telling.getAsInt() % run.n()))
+                .filter(any -> protocol.telling().mayHappen());
+        return toldLate.flatMap(Trace::violation);
     }
 
     /** The processes in turn, or in any order, as a replay of the written list gives them. */
@@ -170,7 +192,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             exercise.get().notStarted();
         }
         run.refuseSharing();
-        return violation.map(this::executed);
+        return toldLate.or(() -> violation.map(this::executed));
     }
 
     /** The network's effect on the next round's messages: it alters some only if an assumption says how. */
