@@ -41,7 +41,7 @@ class LogAdmissionTest {
         Loopback.write(folder, 1, "protocol = dev.you.Own\njournal = data");
         // the port for clients is taken, so a member ends once it has opened its store
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String serve = "log serve group.conf p0 --classpath classes --port " + taken.getLocalPort();
+            String serve = "log serve group.conf p0 --insecure --classpath classes --port " + taken.getLocalPort();
 
             Ran refused = Ran.in(folder, serve.split(" "));
 
@@ -91,7 +91,8 @@ class LogAdmissionTest {
                 """;
         Loopback.write(folder, 1, "protocol = Own\njournal = data");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String[] serve = ("log serve group.conf p0 --classpath classes --port " + taken.getLocalPort()).split(" ");
+            String[] serve = ("log serve group.conf p0 --insecure --classpath classes --port " + taken.getLocalPort())
+                    .split(" ");
 
             Javac.compiled(folder, "Own", source.replace("RULE", "true"));
             assertThat(Ran.in(folder, serve).both()).contains("REFUTED  Own.agreement", "--allow-refuted");

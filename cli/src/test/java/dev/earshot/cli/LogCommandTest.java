@@ -64,6 +64,11 @@ class LogCommandTest {
         refused(
                 serve + "--bind 0.0.0.0 --password-file password",
                 "--bind 0.0.0.0 is not loopback, so others could read and write the store; add --tls-certificate and --tls-key");
+        refused(
+                serve + "--first-start",
+                "the group has no TLS, so any user of this machine could read and write the store through the port for"
+                        + " members; add the line tls {} to its file and make test certificates with earshot"
+                        + " certificates, or give --insecure");
         refused("local --port 65534", "--port is 65534; give one from 1 to 65533, or 0 for a free one");
         refused(
                 "members group.conf remov p1",
@@ -204,7 +209,8 @@ class LogCommandTest {
     @Tag("slow")
     @ValueSource(strings = {"journal", "none"})
     void a_member_that_is_given_no_password_makes_one_that_only_its_owner_can_read(String journal) throws Exception {
-        Loopback.write(folder, 1, "journal = " + journal);
+        Loopback.write(folder, 1, "tls {}\njournal = " + journal);
+        assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         List<String> serve = List.of("log", "serve", "group.conf", "p0", "--port", "0");
         Started first =
                 start(Stream.concat(serve.stream(), Stream.of("--first-start")).toList());
@@ -215,6 +221,11 @@ class LogCommandTest {
             assertThat(stranger.ask("SET k v")).containsExactly("-NOAUTH Authentication required.");
         }
         assertThat(ask(row, password, "SET k v")).isEqualTo("+OK");
+        Files.writeString(
+                folder.resolve("plain.conf"),
+                Files.readString(folder.resolve("group.conf")).replace("tls {}", ""));
+        assertThat(log("backup plain.conf stolen --patience 1s").exit()).isNotZero();
+        assertThat(folder.resolve("stolen")).doesNotExist();
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(it -> it.getFileName().toString().contains("password")))
                     .singleElement()

@@ -89,7 +89,7 @@ class SequenceCommandsTest {
 
         // the port for clients is taken, so a member that is admitted ends too
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Ran ran = Ran.in(folder, ("log serve group.conf p0 --port " + taken.getLocalPort()).split(" "));
+            Ran ran = Ran.in(folder, ("log serve group.conf p0 --insecure --port " + taken.getLocalPort()).split(" "));
 
             assertThat(ran.err())
                     .isEqualTo(

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         name = "serve",
         description = {
             "Run one member of a key-value store for Redis clients, until it is stopped.",
-            "Clients need a password, and beyond loopback also TLS."
+            "The group needs TLS. Clients need a password, and beyond loopback also TLS."
         })
 final class ServeCommand implements Command {
     /** The line on stdout once the port is open. The group is the port. */
@@ -102,6 +102,7 @@ final class ServeCommand implements Command {
         RespAccessPolicy access = access(console, port, password.text);
         Read reads = options.reads();
         LogHost.Builder builder = builder(console, group);
+        requireTls(group);
         if (group.code().protocol().isPresent()) {
             Use use = LogInternals.hasStore(group, member) ? Use.STORED : Use.NEW;
             Optional<SlotProtocol> admitted = admission.admit(console, file.protocol(console, group), use);
@@ -121,11 +122,6 @@ final class ServeCommand implements Command {
                     KeyValueService.of(log, store, reads, group.journal().isPresent(), maxBytes);
             try (RespServer server = new RespServer(service, access)) {
                 password.store();
-                if (group.keys(member).isEmpty()) {
-                    console.err()
-                            .println("warning: the group has no TLS, so other users of this machine need no password on"
-                                    + " the port for members; add tls {} to its file, and run earshot certificates");
-                }
                 if (partOf == null) {
                     console.err()
                             .println("to connect: " + password.export() + "; redis-cli -p " + server.port()
@@ -146,6 +142,15 @@ final class ServeCommand implements Command {
             throw new InputException(String.valueOf(e.getMessage()), e);
         }
         return Exit.HOLDS;
+    }
+
+    /** The port for members asks for no password, so only TLS keeps strangers from the store. */
+    private void requireTls(GroupConfig group) {
+        if (group.keys(member).isEmpty() && !file.insecure.allowed) {
+            throw new InputException("the group has no TLS, so any user of this machine could read and write the store"
+                    + " through the port for members; add the line tls {} to its file and make test certificates with"
+                    + " earshot certificates, or give --insecure");
+        }
     }
 
     /** The log closes first, so that clients are told of the commands that still wait. */
