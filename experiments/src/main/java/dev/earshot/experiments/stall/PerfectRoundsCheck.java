@@ -1,6 +1,7 @@
 package dev.earshot.experiments.stall;
 
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.progress.PerfectRounds;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -15,8 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs an algorithm in perfect rounds: lock-step rounds in which every live process hears exactly the live ones. If
- * these give no result, the algorithm itself blocks.
+ * Runs an algorithm in {@link PerfectRounds}. If these give no result, the algorithm itself blocks.
  *
  * @param <P> the processes
  */
@@ -88,15 +88,8 @@ final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
     }
 
     private boolean finishes(Lockstep<P> run, PidSet live) {
-        HeardOfSets perfect = HeardOfSets.same(run.n(), live);
         try {
-            for (int left = rounds(run); left > 0 && !hasResults(run, live) && mayClose(run, live); left--) {
-                run.step(perfect);
-                if (!keptAssumptions(run)) {
-                    return false;
-                }
-            }
-            return hasResults(run, live);
+            return PerfectRounds.reach(run, live, rounds(run), () -> hasResults(run, live));
         } catch (StepException e) {
             // a real run shows that, with its line
             return true;
@@ -107,11 +100,5 @@ final class PerfectRoundsCheck<P extends RoundProcess<?, ?>> {
         long count = live.stream().filter(p -> run.output(p).isPresent()).count();
         return count == live.size()
                 || (count > 0 && mayTell && protocol.telling().isOn());
-    }
-
-    private boolean mayClose(Lockstep<P> run, PidSet live) {
-        return protocol.spec().enforced().stream()
-                .allMatch(it ->
-                        live.stream().allMatch(p -> it.claim().holds(run.now().at(p), live.size())));
     }
 }

@@ -10,6 +10,7 @@ import dev.earshot.runtime.faults.PerLinkDelay;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.LiveSets;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.specs.Pid;
@@ -146,10 +147,12 @@ public final class StallDiagnosis {
         boolean isFarAhead = PidSet.all(record.n()).minus(live).stream()
                 .map(p -> record.processes().get(p.index()))
                 .anyMatch(it -> lacksResult(it) && record.rounds() - it.rounds().size() >= repeat - 2);
-        return setting.protocol().spec().enforced().isPresent() && 2 * live.size() <= record.n() && isFarAhead
-                ? Optional.of("the live processes are no majority, so they wait " + repeat
-                        + " rounds ahead of a crashed one, which might need their messages; going on takes a live"
-                        + " majority (docs/reference/progress.md)")
+        return setting.protocol().spec().enforced().isPresent()
+                        && isFarAhead
+                        && !new LiveSets(setting.protocol(), record.n()).areEnough(live)
+                ? Optional.of("the live processes are too few, so they wait " + repeat
+                        + " rounds ahead of a crashed one, which might need their messages; going on takes a majority,"
+                        + " or enough for the good rounds of a termination claim (docs/reference/progress.md)")
                 : Optional.empty();
     }
 

@@ -3,12 +3,14 @@ package dev.earshot.runtime.core;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.progress.PeerRounds;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 
 /** The known progress of the other processes. */
 final class Peers implements PeerRounds {
     private static final int DONE = 1 << 31;
 
     private final int n;
+    private final IntSupplier quorum;
     private final int senders;
     /** One more than the highest round in which each was heard to be, and {@link #DONE} if it is done. */
     private final int[] heard;
@@ -16,8 +18,9 @@ final class Peers implements PeerRounds {
     private int doneCount;
     private int target;
 
-    Peers(int n, CatchUp catchUp) {
+    Peers(int n, IntSupplier quorum, CatchUp catchUp) {
         this.n = n;
+        this.quorum = quorum;
         this.senders = catchUp.senders();
         this.heard = new int[n];
     }
@@ -103,9 +106,14 @@ final class Peers implements PeerRounds {
         return highest;
     }
 
-    /** Whether a majority, with this process, was last heard of in the round or in the one before. */
-    boolean isMajorityAround(int round) {
-        return 2 * (1 + countIn(Math.max(0, round - 1)) - countIn(round + 1)) > n;
+    @Override
+    public int quorum() {
+        return quorum.getAsInt();
+    }
+
+    /** Whether a quorum, with this process, was last heard of in the round or in the one before. */
+    boolean isQuorumAround(int round) {
+        return 1 + countIn(Math.max(0, round - 1)) - countIn(round + 1) >= quorum();
     }
 
     boolean areAllDone() {

@@ -7,6 +7,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.LiveSets;
 import dev.earshot.runtime.progress.NetworkMemory;
 import dev.earshot.runtime.progress.ProgressRules;
 import dev.earshot.runtime.progress.RuleSet;
@@ -77,6 +78,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     final Sufficiency<P> sufficiency;
     final Silence silence;
+    final LiveSets liveSets;
     final SuspicionPolicy suspicion;
     /** Null unless the rule {@code sideline} is on. */
     Sidelining sidelining;
@@ -140,6 +142,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.mayProbePolicy = timeouts.getClass().getPackageName().equals(Timeouts.class.getPackageName());
         this.silence = new Silence(this);
         this.sufficiency = new Sufficiency<>(this);
+        this.liveSets = new LiveSets(protocol, n);
         this.suspicion = new SuspicionPolicy(this);
         this.sidelining = SidelinedMembers.isOnIn(this) ? newSidelining() : null;
     }
@@ -371,9 +374,14 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         return message == NullMessage.SILENCE || enforced != null || blocks != null || regime.announcesAlways();
     }
 
-    /** Whether the process has no majority left if it suspects these others. */
+    /** Whether too few processes are left if this one suspects these others. */
     public boolean isCutOff(PidSet suspected) {
-        return suspicion.isCutOff(suspected);
+        return liveSets.isCutOff(suspected);
+    }
+
+    /** Which processes are enough. */
+    public LiveSets liveSets() {
+        return liveSets;
     }
 
     /** How many rounds were closed for this reason, over all instances. */

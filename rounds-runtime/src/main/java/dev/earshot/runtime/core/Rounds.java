@@ -109,6 +109,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 waits() ? context.policy.repeat() : 0);
         this.others = new Peers(
                 context.n,
+                () -> context.liveSets.quorum(effects.suspected()),
                 context.isSwift || context.synchroniser != null
                         ? CatchUp.after(context.isSwift ? context.regime.liars() + 1 : 1)
                         : context.policy.catchUp());
@@ -428,7 +429,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         AttemptClock attempt = timer.attempt();
         boolean isEarly = isSudden && !timing.hasExpired() && attempt.elapsed(now) < attempt.firstTimeout();
-        if ((isEarly || (round - current > 1 && others.isMajorityAround(current))) && mayIgnoreHaste()) {
+        if ((isEarly || (round - current > 1 && others.isQuorumAround(current))) && mayIgnoreHaste()) {
             hasty = hasty == null ? new HastyProcesses(context.n, context.self.index(), others) : hasty;
             hasty.add(from);
         }
@@ -501,8 +502,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             quietTimeout();
             return;
         }
-        boolean awaitsMajority = pace != null && pace.awaitsMajority(now);
-        if (!awaitsMajority) {
+        boolean awaitsQuorum = pace != null && pace.awaitsQuorum(now);
+        if (!awaitsQuorum) {
             timer.becomeOverdue();
         }
         if (hasty != null) {
@@ -518,7 +519,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (context.synchroniser != null && !waits() && current == round) {
             afterwards.stuck();
         }
-        if ((waits() || awaitsMajority) && status == Status.RUNNING && current == round) {
+        if ((waits() || awaitsQuorum) && status == Status.RUNNING && current == round) {
             if (waits()) {
                 afterwards.stuck();
             }
@@ -634,7 +635,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
-    /** No timer runs from now on. The process still catches up when it is far behind, or has heard a majority. */
+    /** No timer runs from now on. The process still catches up when it is far behind, or has heard a quorum. */
     void hold() {
         timer.hold(!isDormant);
     }
@@ -857,7 +858,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private Cause reasonWithoutEnough(boolean lags) {
-        if (lags && timer.isHeld() && 2 * inbox.size() > context.n) {
+        if (lags && timer.isHeld() && inbox.size() >= others.quorum()) {
             // no timer would end its wait for the rest, and the others may need it in their round
             return Cause.CATCH_UP;
         }
@@ -880,7 +881,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!suspicion.applies(suspected) || current >= suspicion.horizon || afterwards.isQuiet()) {
             return false;
         }
-        return suspicion.awaitsOnlySuspects(suspected, others, current)
+        return suspicion.awaitsOnlySuspects(suspected, others, inbox, current)
                 || suspicion.isIdle(suspected, inbox, outbound) && isCoordinatorIn(suspected);
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.Closing;
+import dev.earshot.runtime.progress.LiveSets;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.Spec;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 final class SuspicionPolicy {
     private final int n;
     private final int self;
+    private final LiveSets liveSets;
 
     /**
      * Only rounds below this one close on suspicion: a phase for each process. Later ones run as if nobody were
@@ -24,6 +26,7 @@ final class SuspicionPolicy {
     SuspicionPolicy(ProcessContext<?> context) {
         this.n = context.n;
         this.self = context.self.index();
+        this.liveSets = context.liveSets;
         boolean allowed = context.protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS
                 && context.enforced == null
                 && context.script == null
@@ -33,19 +36,18 @@ final class SuspicionPolicy {
         this.horizon = allowed ? order.opening() + (long) n * order.perPhase() : 0;
     }
 
-    boolean isCutOff(PidSet suspected) {
-        return 2 * suspected.size() >= n;
-    }
-
-    /** A process that suspects half of the group is probably cut off itself, and gains nothing by haste. */
+    /** A process that suspects too many is probably cut off itself, and gains nothing by haste. */
     boolean applies(PidSet suspected) {
-        return !suspected.isEmpty() && horizon > 0 && !isCutOff(suspected);
+        return !suspected.isEmpty() && horizon > 0 && !liveSets.isCutOff(suspected);
     }
 
-    /** Whether each other process is suspected, or has said what it has to say in the round. */
-    boolean awaitsOnlySuspects(PidSet suspected, Peers others, int round) {
+    /**
+     * Whether each other process is suspected, or has said what it has to say in the round. A message of a later round
+     * does not show that, since it may have overtaken the one of this round.
+     */
+    boolean awaitsOnlySuspects(PidSet suspected, Peers others, Inbox inbox, int round) {
         for (int q = 0; q < n; q++) {
-            if (q != self && others.reached(q) < round && !suspected.contains(q)) {
+            if (q != self && others.reached(q) != round && !inbox.has(q) && !suspected.contains(q)) {
                 return false;
             }
         }

@@ -220,7 +220,7 @@ public final class Timing {
 
             Ended(Timing like, int n) {
                 timing = new Timing(like.timeouts, like.kinds);
-                others = new Peers(n, CatchUp.never());
+                others = new Peers(n, () -> n, CatchUp.never());
             }
         }
 

@@ -23,7 +23,7 @@ public final class OrphanedInstances {
     private PidSet suspected = PidSet.empty();
     private boolean cutOff;
 
-    /** Since when each process has been in reach, together with a majority. */
+    /** Since when each process has been in reach, together with a quorum. */
     private final long[] reachedSince;
 
     public OrphanedInstances(PidSet peers, long now) {
@@ -49,10 +49,10 @@ public final class OrphanedInstances {
         }
     }
 
-    public void suspect(PidSet silent, long now) {
+    public void suspect(PidSet silent, boolean isCutOff, long now) {
         (cutOff ? peers : suspected).forEach(it -> reachedSince[it.index()] = now);
         suspected = silent;
-        cutOff = 2 * silent.size() > peers.size();
+        cutOff = isCutOff;
     }
 
     boolean isCutOff() {

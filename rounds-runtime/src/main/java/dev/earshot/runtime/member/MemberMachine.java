@@ -318,7 +318,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /**
      * Says which processes have long been silent. Rounds stop waiting for them, if the algorithm allows any heard-of
      * sets. A process stays suspected until the next call, a batch from it, or a crash here. A wrong suspicion, or one that the others do not share, costs time,
-     * never safety. A process that suspected half of the group or more, and then fewer, begins its back-off anew.
+     * never safety. A process that was cut off by its suspicions, and no longer is, begins its back-off anew.
      * Running instances notice at the next {@link #tick}.
      */
     public void suspect(PidSet silent, long now) {

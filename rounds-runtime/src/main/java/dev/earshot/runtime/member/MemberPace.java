@@ -31,8 +31,8 @@ record MemberPace<P extends RoundProcess<?, ?>>(Turn<P> turn, LiveInstance.Table
     }
 
     @Override
-    public long majorityHeardAt() {
-        return turn.majorityHeardAt();
+    public long quorumHeardAt() {
+        return turn.quorumHeardAt();
     }
 
     @Override

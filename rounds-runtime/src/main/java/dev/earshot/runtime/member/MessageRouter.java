@@ -109,11 +109,14 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         return arriving;
     }
 
-    /** A process gives an instance up when all others have left it. If it has no result, a majority is enough. */
+    /** A process gives an instance up when all others have left it. If it has no result, also when only those can go on. */
     private void gone(LiveInstance<P> it, int from) {
         it.gone = it.gone.with(Pid.of(from));
         it.machine.peerDone(from, turn.clock());
-        if (it.gone.size() == context.n() - 1 || it.result == null && 2 * it.gone.size() > context.n()) {
+        if (it.gone.size() == context.n() - 1
+                || (it.result == null
+                        && context.isCutOff(it.gone)
+                        && context.liveSets().areEnough(it.gone))) {
             it.machine.stop(End.STOPPED);
         }
     }

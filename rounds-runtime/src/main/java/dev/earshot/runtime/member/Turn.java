@@ -8,6 +8,7 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.progress.LiveSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -18,6 +19,7 @@ import java.util.function.LongUnaryOperator;
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
+    private final LiveSets liveSets;
     private final MemberInterceptor<P> environment;
     private final ModelContext site;
     private final MemberOutbox outbox;
@@ -54,6 +56,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
+        this.liveSets = context.liveSets();
         this.heardAt = new long[n];
         Arrays.fill(heardAt, Long.MIN_VALUE);
         heardAt[self] = Long.MAX_VALUE;
@@ -98,9 +101,9 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         }
     }
 
-    /** The latest time since which a majority has been heard from, on the clock of the process. */
-    long majorityHeardAt() {
-        return Arrays.stream(heardAt).sorted().toArray()[(n - 1) / 2];
+    /** The latest time since which a quorum has been heard from, on the clock of the process. */
+    long quorumHeardAt() {
+        return Arrays.stream(heardAt).sorted().toArray()[n - liveSets.quorum(suspected)];
     }
 
     /** When an instance last got its result, on the clock of the process. */

@@ -138,7 +138,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
         this.lookups =
                 new InstanceLookups(peers, tells, undecided, this::machine, this, intake::awaitsRoom, firstTicket);
         this.reads = new DecisionReads(context.n(), tells, needsMajority, lookups, histories, this);
-        this.unjoined = new UnjoinedInstances(context.n(), undecided, lookups, now);
+        this.unjoined = new UnjoinedInstances(context.liveSets(), undecided, lookups, now);
         this.probe = probe;
         LongFunction<?> inputs = settings.joining();
         this.joining = inputs == null
@@ -268,7 +268,7 @@ final class Groups<P extends RoundProcess<?, ?>> implements UndecidedInstance.Ow
     void suspect(PidSet silent) {
         if (!silent.equals(suspected)) {
             suspected = silent;
-            orphans.suspect(silent, now);
+            orphans.suspect(silent, context.isCutOff(silent), now);
             lookups.suspect(silent);
             active.forEach(machine -> machine.suspect(silent, now));
         }

@@ -5,10 +5,10 @@ import dev.earshot.specs.PidSet;
 
 /**
  * The processes whose rounds run out sooner than those of this one. Its quick rounds do not catch up with them while a
- * majority can do without them.
+ * quorum can do without them.
  *
  * <p>A process is hasty if it has timed out, or is far ahead, before this one's first timeout is over. It may only have
- * started earlier, and be needed. So after that timeout it is ignored only if a majority without it has been heard of.
+ * started earlier, and be needed. So after that timeout it is ignored only if a quorum without it has been heard of.
  */
 public final class HastyProcesses {
     private final int n;
@@ -40,6 +40,6 @@ public final class HastyProcesses {
                 calm += q == self || others.reached(q) >= 0 || (!hasTimedOut && !suspected.contains(q)) ? 1 : 0;
             }
         }
-        return 2 * calm > n ? ofCalm : ofAll;
+        return calm >= others.quorum() ? ofCalm : ofAll;
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
  * <p>Invariant: call the majority that has no fault <em>steady</em>. A process leaps beyond the foremost steady one only
  * after all steady ones have shared a block of rounds. ADR 0028 has the argument.
  *
- * <p>It goes to the <em>meeting round</em>, the lowest one in which a majority can meet. With five processes in the
+ * <p>It goes to the <em>meeting round</em>, the lowest one in which a quorum can meet. With five processes in the
  * rounds 3, 3, 10, 40 and 90, that is round 10; if one of the first two is silent, it is 40. Those beyond it wait, and
  * are reached round by round. As a shortcut, the process joins the nearest one that is far ahead, once that has been the
  * same one for a block.
@@ -55,7 +55,7 @@ final class MajorityPace {
         return round <= goal + 1 && round <= reachedAtLeap[process];
     }
 
-    /** The meeting round, for a process in this round; negative if those that are not silent are no majority. */
+    /** The meeting round, for a process in this round; negative if those that are not silent are no quorum. */
     int meetingRound(int round, IntPredicate isSilent) {
         int count = 0;
         for (int q = 0; q < n; q++) {
@@ -64,7 +64,8 @@ final class MajorityPace {
             }
         }
         Arrays.sort(sorted, 0, count);
-        return count > n / 2 ? sorted[n / 2] : NONE;
+        int quorum = others.quorum();
+        return count >= quorum ? sorted[quorum - 1] : NONE;
     }
 
     /** Whether a leap begins in this round. */
@@ -76,7 +77,7 @@ final class MajorityPace {
             return leapTo(meetingRound);
         }
         if (meetingRound == NONE && !blocks.contains(round)) {
-            // with no majority to meet, all rounds time out, and only this puts the processes in step
+            // with no quorum to meet, all rounds time out, and only this puts the processes in step
             int next = nearestBeyond(round, isSilent);
             if (next != NONE) {
                 return leapTo(others.reached(next));

@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
  * Keeps a waiting algorithm from forgetting messages that another process still needs.
  *
  * <p>A process can repeat its last few rounds only. Invariant: it forgets a round in which an unfinished process may be
- * stuck only while a majority goes on with it, and after it has waited for that process. So during a partition of any
- * length a minority stops, with all that the others will ask for. The wait must end, since a stuck process looks like
+ * stuck only while a quorum goes on with it, and after it has waited for that process. So during a partition of any
+ * length a side without a quorum stops, with all that the others will ask for. The wait must end, since a stuck process looks like
  * a crashed one. What is forgotten then goes to the {@link SentMessageArchive}.
  */
 final class MessageRetention {
@@ -47,7 +47,7 @@ final class MessageRetention {
         if (!isNeeded(givenUp, oldest)) {
             return true;
         }
-        boolean waited = round == heldIn && timeouts >= TIMEOUTS && goesOnWithMajority(round);
+        boolean waited = round == heldIn && timeouts >= TIMEOUTS && goesOnWithQuorum(round);
         if (waited || others.target() > round) {
             givenUp = oldest + 1;
             return true;
@@ -56,11 +56,11 @@ final class MessageRetention {
     }
 
     /** One that has its result counts only if it is in the round: otherwise it may have crashed without telling anybody. */
-    private boolean goesOnWithMajority(int round) {
+    private boolean goesOnWithQuorum(int round) {
         long with = IntStream.range(0, n)
                 .filter(q -> q == self || others.reached(q) >= round)
                 .count();
-        return 2 * with > n;
+        return with >= others.quorum();
     }
 
     /** A process that was left behind is catching up, so it is waited for again. */

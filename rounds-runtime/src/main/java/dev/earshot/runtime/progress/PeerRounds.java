@@ -10,4 +10,7 @@ public interface PeerRounds {
 
     /** The highest round that some honest process is known to have reached. */
     int target();
+
+    /** So many processes, with this one, are {@linkplain LiveSets#quorum enough} at present. */
+    int quorum();
 }

@@ -174,9 +174,9 @@ public final class ProgressState {
         return timing == null || timing.tick(now);
     }
 
-    /** Whether the current round stays open after its timeout, since a majority is heard and is still behind. */
-    public boolean awaitsMajority(long now) {
-        return timing instanceof TimedFallback fallback && fallback.awaitsMajority(now);
+    /** Whether the current round stays open after its timeout, since a quorum is heard and is still behind. */
+    public boolean awaitsQuorum(long now) {
+        return timing instanceof TimedFallback fallback && fallback.awaitsQuorum(now);
     }
 
     /** The timeout of the round is over. */

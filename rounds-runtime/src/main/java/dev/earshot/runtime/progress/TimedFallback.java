@@ -39,15 +39,15 @@ final class TimedFallback implements TimedRounds {
     private long hopefulUntil = -1;
 
     private long openedAt;
-    /** When a majority had arrived in the current round, and the least time that this has taken in any round. */
-    private long majorityAt = NEVER;
+    /** When a quorum had arrived in the current round, and the least time that this has taken in any round. */
+    private long quorumAt = NEVER;
 
     /** When the meeting round had passed the current one. */
     private long passedAt = NEVER;
     /** Whether that has ended a timeout. The round of a waiting algorithm may stay open, and then has whole ones. */
     private boolean isOverdue;
 
-    private long quickestMajority = NEVER;
+    private long quickestQuorum = NEVER;
     /** The last round that was complete, and how long it took if that measures the network. */
     private int completed = -1;
 
@@ -95,7 +95,7 @@ final class TimedFallback implements TimedRounds {
         }
         round = number;
         openedAt = now;
-        majorityAt = NEVER;
+        quorumAt = NEVER;
         passedAt = NEVER;
         isOverdue = false;
     }
@@ -139,8 +139,8 @@ final class TimedFallback implements TimedRounds {
     @Override
     public long interval(long now) {
         long left = passedAt == NEVER || isOverdue ? NEVER : timeout / 2 - (now - passedAt);
-        if (ticks >= TICKS && majorityAt != NEVER) {
-            left = Math.min(left, timeout - (now - majorityAt));
+        if (ticks >= TICKS && quorumAt != NEVER) {
+            left = Math.min(left, timeout - (now - quorumAt));
         }
         isLastTimer = left <= tickNanos();
         return Math.max(1, Math.min(tickNanos(), left));
@@ -153,29 +153,28 @@ final class TimedFallback implements TimedRounds {
     @Override
     public boolean tick(long now) {
         // the first tick after the quorum has arrived may come at once, and does not count
-        ticks = hasQuorum() ? ticks + 1 : -1;
+        ticks = outnumbersLiars() ? ticks + 1 : -1;
         timers++;
         isOverdue |= isLastTimer && passedAt != NEVER;
-        return isLastTimer
-                || (ticks >= TICKS && (majority == null || majorityAt == NEVER || now - majorityAt >= timeout));
+        return isLastTimer || (ticks >= TICKS && (majority == null || quorumAt == NEVER || now - quorumAt >= timeout));
     }
 
-    /** Whether a majority is heard, and has not arrived in the current round. The round then outlasts its timeout. */
-    boolean awaitsMajority(long now) {
+    /** Whether a quorum is heard, and has not arrived in the current round. The round then outlasts its timeout. */
+    boolean awaitsQuorum(long now) {
         return majority != null
-                && majorityAt == NEVER
-                && !hasMajority(q -> false)
+                && quorumAt == NEVER
+                && !hasQuorum(q -> false)
                 && passedAt == NEVER
                 && majority.meetingRound(round, q -> silence.isSilent(q, now)) >= 0;
     }
 
     /**
      * Repeats make up for loss, but would keep the queues of an overloaded process full. So their pauses double, and a
-     * process that lags gets one in each timeout. Until a majority has arrived it gets two, as it may have been cut off.
+     * process that lags gets one in each timeout. Until a quorum has arrived it gets two, as it may have been cut off.
      */
     boolean repeatsTo(int process) {
         return timers % TICKS == 0
-                || (timers == TICKS / 2 && majorityAt == NEVER)
+                || (timers == TICKS / 2 && quorumAt == NEVER)
                 || (timers < TICKS
                         && Integer.bitCount(timers) == 1
                         && others.reached(process) >= round - 1
@@ -192,11 +191,11 @@ final class TimedFallback implements TimedRounds {
 
     /** A message may take half of the timeout, unless an earlier round has shown that the network is faster. */
     private boolean mayBeUnderWay() {
-        return timers < TICKS / 2 && timers * tickNanos() / 2 < quickestMajority;
+        return timers < TICKS / 2 && timers * tickNanos() / 2 < quickestQuorum;
     }
 
     /** Among liars, too few processes cannot call the others to their round, so they wait there. */
-    private boolean hasQuorum() {
+    private boolean outnumbersLiars() {
         return regime.liars() == 0
                 || IntStream.range(0, regime.n())
                                 .filter(q -> q == self || others.reached(q) >= round)
@@ -206,12 +205,12 @@ final class TimedFallback implements TimedRounds {
 
     @Override
     public boolean isComplete(IntPredicate heard, long now) {
-        if (majorityAt == NEVER && hasMajority(heard) && hasQuorum()) {
-            majorityAt = now;
-            quickestMajority = Math.min(quickestMajority, now - openedAt);
+        if (quorumAt == NEVER && hasQuorum(heard) && outnumbersLiars()) {
+            quorumAt = now;
+            quickestQuorum = Math.min(quickestQuorum, now - openedAt);
         }
-        // a process that misses half of the group is probably cut off itself, and would rush those that hear it
-        if (majorityAt == NEVER) {
+        // a process that misses too many is probably cut off itself, and would rush those that hear it
+        if (quorumAt == NEVER) {
             return false;
         }
         boolean waits = false;
@@ -224,7 +223,7 @@ final class TimedFallback implements TimedRounds {
             if (silence.isSilent(q, now)) {
                 continue;
             }
-            if (silence.missesGrace(q, round, majorityAt, now)) {
+            if (silence.missesGrace(q, round, quorumAt, now)) {
                 gaveUp = true;
             } else {
                 waits = true;
@@ -237,12 +236,12 @@ final class TimedFallback implements TimedRounds {
         return true;
     }
 
-    private boolean hasMajority(IntPredicate heard) {
+    private boolean hasQuorum(IntPredicate heard) {
         int arrived = 0;
         for (int q = 0; q < regime.n(); q++) {
             arrived += q == self || heard.test(q) || others.reached(q) >= round ? 1 : 0;
         }
-        return 2 * arrived > regime.n();
+        return arrived >= others.quorum();
     }
 
     /** Whether the message of the process for the current round has not come, and still may. */

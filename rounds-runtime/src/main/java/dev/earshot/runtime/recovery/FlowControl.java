@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A timeout is at least two round trips. So a queue causes no retries.
- *   <li>A member that hears no majority parks all instances but one. So an outage spoils few.
+ *   <li>A member that hears no quorum parks all instances but one. So an outage spoils few.
  *   <li>Afterwards each result wakes two parked instances, the lowest first. So round trips are measured as they grow.
  *   <li>While instances and queues are very long, an instance begins only when another ends. So queues stop growing.
  *   <li>A peer that answers later than a majority is sent no needless results, and one that answers far later is suspected.
@@ -28,7 +28,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     private enum State {
         /** New instances begin at once, and each result wakes two that are still parked. */
         OPEN,
-        /** No majority is heard. One instance runs, and the others are parked. */
+        /** No quorum is heard. One instance runs, and the others are parked. */
         PROBE,
         /** The queues are long. New instances are parked, and each result wakes one. */
         SATURATED
@@ -57,7 +57,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     /** After so many timeouts an instance may be one that cannot be decided, and lets another run. */
     private static final int TURN = 16;
 
-    /** So many are woken when a majority is heard again. */
+    /** So many are woken when a quorum is heard again. */
     private static final int INITIAL_WINDOW = 4;
 
     private final PacedMember<P> member;
@@ -67,7 +67,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
     private int toWake;
     /** How long the instance that ended last had run. */
     private long lastTook;
-    /** Since when no majority is heard; {@code NONE} unless the member probes. */
+    /** Since when no quorum is heard; {@code NONE} unless the member probes. */
     private long cutOffSince = NONE;
     /** The probe whose turn was over last. */
     private long lastProbe = Long.MIN_VALUE;
@@ -202,7 +202,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
                 park(it);
             }
         } else if (member.lastResultAt() < since) {
-            if (timeouts >= ASKED && member.majorityHeardAt() < since) {
+            if (timeouts >= ASKED && member.quorumHeardAt() < since) {
                 cutOffSince = since;
                 member.instances().stream()
                         .filter(other -> other.isUndecided && other.number != it.number)
@@ -232,7 +232,7 @@ public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery
         if (isWaking) {
             return;
         }
-        if (cutOffSince != NONE && member.majorityHeardAt() > cutOffSince) {
+        if (cutOffSince != NONE && member.quorumHeardAt() > cutOffSince) {
             cutOffSince = NONE;
             toWake = INITIAL_WINDOW;
         }

@@ -9,8 +9,8 @@ public interface PacedMember<P extends RoundProcess<?, ?>> {
 
     long clock();
 
-    /** The latest time since which a majority has been heard from. */
-    long majorityHeardAt();
+    /** The latest time since which a quorum has been heard from. */
+    long quorumHeardAt();
 
     /** When an instance last got its result. */
     long lastResultAt();

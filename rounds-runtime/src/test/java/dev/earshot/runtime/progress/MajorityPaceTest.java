@@ -15,6 +15,11 @@ class MajorityPaceTest {
     private final int[] reached = {-1, -1, -1, -1, -1};
     private final PeerRounds others = new PeerRounds() {
         @Override
+        public int quorum() {
+            return 3;
+        }
+
+        @Override
         public int reached(int process) {
             return reached[process];
         }
@@ -103,7 +108,7 @@ class MajorityPaceTest {
             }
             now = next;
             if (timed.tick(now)) {
-                return timed.awaitsMajority(now) ? Long.MAX_VALUE : now;
+                return timed.awaitsQuorum(now) ? Long.MAX_VALUE : now;
             }
         }
         throw new AssertionError("the timers do not end");

@@ -14,6 +14,11 @@ class SentMessageArchiveTest {
     /** The other process of two stays in this round. */
     private record Stuck(int round) implements PeerRounds {
         @Override
+        public int quorum() {
+            return 2;
+        }
+
+        @Override
         public int reached(int process) {
             return round;
         }

@@ -19,7 +19,8 @@ class RuleMutantsTest {
                 Arguments.of("progress.TimedFallback", "isComplete", true, ProgressRuleWitness.TWO_SITES),
                 Arguments.of(
                         "progress.TimedFallback", "isHopeful", false, ProgressRuleWitness.HEARD_AGAIN_AFTER_AN_OUTAGE),
-                Arguments.of("progress.TimedFallback", "hasQuorum", true, ProgressRuleWitness.UNHEARD_AMONG_LIARS),
+                Arguments.of(
+                        "progress.TimedFallback", "outnumbersLiars", true, ProgressRuleWitness.UNHEARD_AMONG_LIARS),
                 Arguments.of(
                         "progress.ProgressRules", "boundsLiars", false, ProgressRuleWitness.LIAR_WITH_A_FAST_CLOCK),
                 Arguments.of(

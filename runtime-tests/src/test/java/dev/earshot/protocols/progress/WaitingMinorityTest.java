@@ -86,8 +86,9 @@ class WaitingMinorityTest {
                 .containsExactly(
                         "it ended with p0 in round 64 (CountDown); a round stays open until \"somebody is heard\" holds",
                         "p2 p3 p4 had crashed",
-                        "the live processes are no majority, so they wait 64 rounds ahead of a crashed one, which might"
-                                + " need their messages; going on takes a live majority (docs/reference/progress.md)");
+                        "the live processes are too few, so they wait 64 rounds ahead of a crashed one, which might"
+                                + " need their messages; going on takes a majority, or enough for the good rounds of a"
+                                + " termination claim (docs/reference/progress.md)");
     }
 
     private static boolean decides(String faults) {

@@ -23,7 +23,8 @@ enum PrintOrigin {
     /** The packages and classes whose executions are no real runs. Real ones are on threads that have no such frame. */
     private static final Pattern SEARCHERS = Pattern.compile("dev\\.earshot\\.(verifier|experiments|cli(?!\\.log)"
             + "|specs\\.(sampling|diagram|itf|lockstep\\.(TellingProbe|ObservedStates|ProbedState|ToldRunWatch))"
-            + "|runtime\\.(monitor|identity|akka\\.ExecutedSchedule)|log\\.slot\\.FirstPhaseProbe)\\b");
+            + "|runtime\\.(monitor|identity|akka\\.ExecutedSchedule|progress\\.LiveSets|sideline\\.LaterDecision)"
+            + "|log\\.slot\\.FirstPhaseProbe)\\b");
 
     private static final ClassValue<Boolean> SEARCHES = new ClassValue<>() {
         @Override
