@@ -18,13 +18,4 @@ public final class RunRows {
                 .map(line -> line.replaceFirst("(,[^,]*){" + columns + "}$", ""))
                 .toList();
     }
-
-    /** The lines without {@code timeout_mean_ns}, which included the warm-up in 0.9.0. No later column has a comma. */
-    public static List<String> withoutMeanTimeout(List<String> lines) {
-        String header = lines.get(0);
-        int after = header.substring(header.indexOf("timeout_mean_ns")).split(",").length - 1;
-        return lines.stream()
-                .map(line -> line.replaceFirst(",[^,]*((,[^,]*){" + after + "})$", "$1"))
-                .toList();
-    }
 }

@@ -221,7 +221,7 @@ class RuntimeHelpTest {
                         " 120 of 120 ",
                         "  overridden: in 120 instances, timeouts were changed or rounds held back\n",
                         "  fallback: 2 instances",
-                        "  rules: default@0.10; to measure the timeout alone, use --set rules=plain\n")
+                        "  rules: default@0.11; to measure the timeout alone, use --set rules=plain\n")
                 .endsWith(" overridden=120\n");
     }
 

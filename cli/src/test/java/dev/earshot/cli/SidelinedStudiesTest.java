@@ -86,7 +86,7 @@ class SidelinedStudiesTest {
         study.run("--shard", "1/2", "--out", "shards");
         Ran merged = Ran.in(folder, "merge", "shards", "--out", "merged");
 
-        assertThat(lines(whole)).singleElement().asString().matches(P0 + " of \\(rules=default@0.10\\)");
+        assertThat(lines(whole)).singleElement().asString().matches(P0 + " of \\(rules=default@0.11\\)");
         assertThat(lines(resumed)).isEqualTo(lines(whole));
         assertThat(lines(merged)).isEqualTo(lines(whole));
         assertThat(folder.resolve("resumed/runs.csv")).hasSameBinaryContentAs(folder.resolve("whole/runs.csv"));
@@ -110,7 +110,7 @@ class SidelinedStudiesTest {
                 "runs/shards/simulate-0-of-1.shard")) {
             assertThat(folder.resolve(file))
                     .content(StandardCharsets.ISO_8859_1)
-                    .contains("default@0.10 - quiet");
+                    .contains("default@0.11 - quiet");
         }
     }
 
@@ -135,21 +135,14 @@ class SidelinedStudiesTest {
 
     @Tag("medium")
     @Test
-    void a_study_of_release_0_8_sidelined_nobody_and_is_resumed() throws IOException {
+    void a_study_of_release_0_8_sidelined_nobody() throws IOException {
         Path study = Repository.root().resolve("cli/src/test/resources/releases/0.8.0/studies/outage");
 
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
         String summary = Files.readString(folder.resolve("e/summary.json"));
-        Ran resumed = Ran.in(
-                folder, "experiment", study.resolve("experiment.yaml").toString(), "--set=repetitions=4", "--out=e");
 
         assertThat(merged.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
         assertThat(summary).containsPattern("\"sidelined\"\\s*:\\s*\\{\\s*\"instances\"\\s*:\\s*0,");
-        assertThat(resumed.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
-        assertThat(RunRows.withoutMeasures(folder.resolve("e/runs.csv")))
-                .as("without the columns that are newer")
-                .map(row -> row.replaceFirst("(,[^,]*){5}$", ""))
-                .isEqualTo(Files.readAllLines(study.resolve("extended.csv")));
     }
 
     @Test

@@ -269,7 +269,7 @@ class StudyFolderTest {
 
         assertThat(repeated().resolve("repeat/run.sh"))
                 .content()
-                .contains("rules=default@0.10")
+                .contains("rules=default@0.11")
                 .doesNotContain(work.toString());
     }
 
@@ -318,7 +318,7 @@ class StudyFolderTest {
 
     /** These files have version 7 of the columns, with a warm-up and a named argument. They are never edited. */
     @Test
-    void a_frozen_study_merges_and_goes_on() throws IOException {
+    void a_frozen_study_merges_and_gets_no_new_value_under_rules_that_have_changed() throws IOException {
         Path frozen = Repository.root().resolve("cli/src/test/golden/shard-5/gaps");
 
         Ran.in(work, "merge", frozen.toString(), "--out", "e");
@@ -328,11 +328,8 @@ class StudyFolderTest {
         Files.copy(frozen.resolve("experiment.txt"), work.resolve("e/experiment.txt"), REPLACE_EXISTING);
         Ran ran = Ran.in(work, "experiment", "e/repeat/study.yaml", "--set", "n=3,5", "--out", "e");
 
-        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=8 ").doesNotContain("0.8.0");
-        assertThat(RunRows.withoutMeanTimeout(RunRows.withoutMeasures(work.resolve("e/runs.csv"))))
-                .as("without the columns that are newer")
-                .map(row -> row.replaceFirst(",[^,]*$", ""))
-                .containsAll(RunRows.withoutMeanTimeout(Files.readAllLines(frozen.resolve("runs.csv"))));
+        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=4 ", "the rules 0.8 act differently since 0.11.0");
+        assertThat(work.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.runtime.progress.RuleSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,8 @@ public final class LegacyDefaults {
             Map.entry(Key.RULES, Key.RULES.ifUnnamed()),
             Map.entry(Key.RULES, "0.6"),
             Map.entry(Key.RULES, "0.7"),
-            Map.entry(Key.RULES, "0.8"));
+            Map.entry(Key.RULES, "0.8"),
+            Map.entry(Key.RULES, "default@0.10"));
 
     private LegacyDefaults() {}
 
@@ -35,6 +37,22 @@ public final class LegacyDefaults {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(value);
+    }
+
+    /** The entries, with this row in place of the rules {@code default}. */
+    public static List<SettingLine> withDefaultRules(String row, List<SettingLine> entries) {
+        return entries.stream()
+                .map(line -> line.key().equals(Key.RULES.word()) ? pinned(line, row) : line)
+                .toList();
+    }
+
+    private static SettingLine pinned(SettingLine rules, String row) {
+        return new SettingLine(
+                rules.where(),
+                rules.key(),
+                rules.values().stream()
+                        .map(it -> new SettingLine.Value(it.where(), RuleSet.pinned(it.text(), row)))
+                        .toList());
     }
 
     /** The entries, with the first of these values for each key that they do not name. */

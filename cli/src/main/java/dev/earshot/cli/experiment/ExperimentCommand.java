@@ -192,6 +192,9 @@ public final class ExperimentCommand extends Question implements Shardable {
                     .reportInstead(console, report, e.getMessage());
         }
         if (!continues) {
+            if (file != null) {
+                RepeatFolder.requireSameRules(console.resolve(file), experiment);
+            }
             report.files().take();
         }
         try {

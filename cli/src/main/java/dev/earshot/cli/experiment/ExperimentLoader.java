@@ -51,7 +51,10 @@ final class ExperimentLoader {
     static StudyText withDefaultsOf(Path folder, StudyText text) {
         List<SettingLine> entries =
                 Origin.warmsUpWithin(folder) ? WarmUpRule.WITHIN.under(text.entries()) : text.entries();
-        return text.with(LegacyDefaults.under(keptDefaults(folder, text), entries));
+        List<SettingLine> pinned = Origin.defaultRules(folder)
+                .map(row -> LegacyDefaults.withDefaultRules(row, entries))
+                .orElse(entries);
+        return text.with(LegacyDefaults.under(keptDefaults(folder, text), pinned));
     }
 
     private static List<Map.Entry<Key, String>> keptDefaults(Path folder, StudyText text) {

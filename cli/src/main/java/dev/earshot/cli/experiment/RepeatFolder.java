@@ -1,6 +1,7 @@
 package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.sources.ContentHash;
 import dev.earshot.cli.sources.SourceFile;
@@ -11,6 +12,7 @@ import dev.earshot.experiments.LoadedFile;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.file.ExperimentFile;
+import dev.earshot.runtime.progress.RuleSet;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,6 +66,22 @@ final class RepeatFolder {
         folder.inputs.add(file, ExperimentFile.text(text.entries()).getBytes(StandardCharsets.UTF_8));
         folder.arguments.add(folder.path(file));
         return folder;
+    }
+
+    /** Refuses the copy of a study that another release ran, if its rules have kept only their name. */
+    static void requireSameRules(Path studyFile, Experiment experiment) {
+        Path script = studyFile.resolveSibling(SCRIPT);
+        Optional<String> changed = experiment.axes().get(Key.RULES).stream()
+                .flatMap(rules -> RuleSet.changedIn(rules).stream())
+                .findFirst();
+        try {
+            if (changed.isPresent() && RepeatScript.isOfAnotherRelease(script, StudyReport.version())) {
+                throw new InputException("the study cannot be repeated, so use the release that " + SCRIPT
+                        + " names, or measure anew with --set rules=default: " + changed.get());
+            }
+        } catch (IOException e) {
+            throw new InputException(script + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     /** Adds the sources and delay files of the experiment, and the defaults that it has taken. */

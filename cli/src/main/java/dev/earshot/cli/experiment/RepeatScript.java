@@ -37,7 +37,7 @@ final class RepeatScript {
             Map<String, byte[]> copies,
             String directory,
             List<String> arguments) {
-        return START + " that was run with Earshot " + comment(version) + ".\n"
+        return heading(version)
                 + "# Usage: sh " + RepeatFolder.SCRIPT + " [FOLDER], which gets the results; by default 'repeated'.\n"
                 + "# If earshot is not on the PATH, set EARSHOT to its absolute path, or to that of a project's script.\n"
                 + remarks.stream().map(remark -> "# " + comment(remark) + "\n").collect(Collectors.joining())
@@ -57,6 +57,10 @@ final class RepeatScript {
                 + "exec \"${EARSHOT:-earshot}\" experiment "
                 + arguments.stream().map(ShellWords::forPosix).collect(Collectors.joining(" "))
                 + " --out \"$out\"\n";
+    }
+
+    private static String heading(String version) {
+        return START + " that was run with Earshot " + comment(version) + ".\n";
     }
 
     /** A line break would end the comment, and let a file's name run as a command. */
@@ -87,11 +91,20 @@ final class RepeatScript {
 
     /** Whether the file is such a script. */
     static boolean isAt(Path file) throws IOException {
+        return beginsWith(file, START);
+    }
+
+    /** Whether the file is such a script, and another release than this one wrote it. */
+    static boolean isOfAnotherRelease(Path file, String version) throws IOException {
+        return isAt(file) && !beginsWith(file, heading(version));
+    }
+
+    private static boolean beginsWith(Path file, String start) throws IOException {
         if (!Files.isRegularFile(file)) {
             return false;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(START.length()), StandardCharsets.UTF_8).equals(START);
+            return new String(in.readNBytes(start.length()), StandardCharsets.UTF_8).equals(start);
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A study that a release began goes on with the runs that the release added, if today's runtime still has its rules.
- * Otherwise it reports the runs that it has, and keeps them.
+ * A study that a release began goes on only if today's runtime still has its rules, and repeats its runs. Otherwise it
+ * reports the runs that it has, and keeps them.
  */
 class FrozenStudiesTest {
+    private static final String CHANGED = "the rules 0.8 act differently since 0.11.0";
+    private static final String REMOVED = "the rules default@0.10 were removed in 0.11.0; use default";
+
     @TempDir
     Path folder;
 
@@ -123,32 +128,101 @@ class FrozenStudiesTest {
         assertHasRuns(frozen(release, study, "begun/runs.csv"));
     }
 
+    static Stream<Arguments> studiesUnderChangedRules() {
+        return Stream.concat(
+                Stream.of("outage", "saturated", "measured")
+                        .map(study -> Arguments.of(FrozenRelease.NINTH, study, CHANGED)),
+                Stream.of("crash", "own", "until").map(study -> Arguments.of(FrozenRelease.ELEVENTH, study, REMOVED)));
+    }
+
     @Tag("medium")
     @ParameterizedTest
-    @ValueSource(strings = {"outage", "saturated", "measured"})
-    void a_folder_is_extended_by_the_runs_that_its_release_gave(String study) throws IOException {
-        FrozenRelease.NINTH.copy("studies/" + study + "/begun", folder);
-        copyDelayFiles(FrozenRelease.NINTH, study);
+    @MethodSource("studiesUnderChangedRules")
+    void a_folder_under_rules_that_have_changed_gets_no_new_run(FrozenRelease release, String study, String why)
+            throws IOException {
+        Path copy = release.copy("studies/" + study, folder);
 
-        assertIsExtended(FrozenRelease.NINTH, study);
+        CommandResult more = CommandResult.in(
+                copy,
+                "experiment",
+                "experiment.yaml",
+                "--out=begun",
+                "--set=until=mean within 1%",
+                "--set=repetitions=99");
+
+        assertThat(more.exit()).as(more.out() + more.err()).isEqualTo(2);
+        assertThat(more.out()).contains(why, "RESULT runs=");
+        assertKeepsItsRows(release, study, copy);
+    }
+
+    private static void assertKeepsItsRows(FrozenRelease release, String study, Path copy) {
+        for (String file : List.of("begun/runs.csv", "begun/experiment.txt")) {
+            assertThat(copy.resolve(file)).hasSameBinaryContentAs(frozen(release, study, file));
+        }
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "own", "until"})
+    void a_study_under_the_former_default_shows_its_stored_figures(String study) throws IOException {
+        Path copy = FrozenRelease.ELEVENTH.copy("studies/" + study, folder);
+
+        CommandResult shown = CommandResult.in(copy, "experiment", "experiment.yaml", "--out=begun");
+
+        assertThat(shown.exit()).as(shown.out() + shown.err()).isZero();
+        assertThat(shown.out()).contains("rules: default@0.10");
+        assertKeepsItsRows(FrozenRelease.ELEVENTH, study, copy);
+        assertThat(cells(copy.resolve("begun")))
+                .isNotEmpty()
+                .isEqualTo(cells(frozen(FrozenRelease.ELEVENTH, study, "begun")));
+    }
+
+    private static JsonNode cells(Path study) throws IOException {
+        return new ObjectMapper()
+                .readTree(study.resolve("summary.json").toFile())
+                .findValue("cells");
     }
 
     @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"outage", "saturated", "measured"})
-    void shards_merge_to_a_folder_that_is_extended_likewise(String study) throws IOException {
+    void shards_under_rules_that_have_changed_merge_whole_and_get_no_new_run(String study) throws IOException {
         merge(FrozenRelease.NINTH, study);
 
-        assertIsExtended(FrozenRelease.NINTH, study);
+        assertThat(extend(FrozenRelease.NINTH, study).out()).contains(CHANGED);
+        assertHasRuns(frozen(FrozenRelease.NINTH, study, "begun/runs.csv"));
+    }
+
+    @Test
+    void the_copy_of_a_study_is_not_repeated_under_rules_that_have_changed() throws IOException {
+        Path older = FrozenRelease.TENTH.copy("studies/own/begun/repeat", Files.createDirectory(folder.resolve("a")));
+        Path newer = FrozenRelease.ELEVENTH.copy("studies/own/begun/repeat", folder);
+
+        // the commands of their scripts
+        CommandResult first = CommandResult.in(older, "experiment", "experiment.yaml", "--out=again");
+        CommandResult second =
+                CommandResult.in(newer, "experiment", "experiment.yaml", "--set=rules=default@0.10", "--out=again");
+
+        assertThat(first.err())
+                .isEqualTo("error: the study cannot be repeated, so use the release that run.sh names, or measure anew"
+                        + " with --set rules=default: " + CHANGED + "\n");
+        assertThat(second.err()).contains(REMOVED);
+        assertThat(List.of(first.exit(), second.exit())).containsOnly(3);
     }
 
     @Tag("medium")
     @ParameterizedTest
     @EnumSource(from = "NINTH")
-    void a_study_that_was_killed_ends_with_the_runs_that_its_release_gave(FrozenRelease release) throws IOException {
+    void a_study_that_was_killed_under_rules_that_have_changed_reports_what_it_has(FrozenRelease release)
+            throws IOException {
         release.copy("studies/interrupted/begun", folder);
 
-        assertIsExtended(release, "interrupted");
+        CommandResult reported = extend(release, "interrupted");
+
+        assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
+        assertThat(reported.out()).contains(release == FrozenRelease.ELEVENTH ? REMOVED : CHANGED, "RESULT runs=");
+        assertThat(folder.resolve("begun/runs.log"))
+                .hasSameBinaryContentAs(frozen(release, "interrupted", "begun/runs.log"));
     }
 
     @Tag("medium")
@@ -168,18 +242,20 @@ class FrozenStudiesTest {
     @Tag("medium")
     @Test
     void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
-        Path runs = FrozenRelease.NINTH.copy("studies/outage/begun", folder).resolve("runs.csv");
-        // the last figure of the last run
-        String changed = Files.readString(runs).replaceFirst(",[^,]*\n\\z", ",7\n");
+        Path study = FrozenRelease.ELEVENTH.copy("studies/measures", folder);
+        Path runs = study.resolve("begun/runs.csv");
+        // the last run has one mistake more
+        String changed = Files.readString(runs).replaceFirst("events 2/40(.*\n)\\z", "events 3/40$1");
         Files.writeString(runs, changed);
 
-        CommandResult ran = extend(FrozenRelease.NINTH, "outage");
+        CommandResult ran =
+                CommandResult.in(study, "experiment", "experiment.yaml", "--out=begun", "--set=repetitions=6");
 
-        assertThat(ran.out()).contains(" in the folder of results is not what it is", " runs=4 ");
+        assertThat(ran.out()).contains(" in the folder of results is not what it is", " runs=8 ");
         assertThat(ran.exit()).isEqualTo(2);
         assertThat(runs).hasContent(changed);
         assertThat(runs.resolveSibling("experiment.txt"))
-                .hasSameBinaryContentAs(frozen(FrozenRelease.NINTH, "outage", "begun/experiment.txt"));
+                .hasSameBinaryContentAs(frozen(FrozenRelease.ELEVENTH, "measures", "begun/experiment.txt"));
     }
 
     @Test
@@ -199,13 +275,6 @@ class FrozenStudiesTest {
         assertThat(CommandResult.in(folder, "experiment", "compare", older, older)
                         .err())
                 .isEmpty();
-    }
-
-    private void assertIsExtended(FrozenRelease release, String study) throws IOException {
-        CommandResult extended = extend(release, study);
-
-        assertThat(extended.exit()).as(extended.out() + extended.err()).isZero();
-        assertHasRuns(frozen(release, study, "extended.csv"));
     }
 
     private CommandResult reopen(FrozenRelease release, String study, String delays) throws IOException {

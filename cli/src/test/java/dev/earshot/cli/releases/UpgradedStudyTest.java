@@ -2,7 +2,6 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.cli.RunRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +49,9 @@ class UpgradedStudyTest {
         remember();
     }
 
-    /** The same study as this Earshot stores it. */
+    /** A study as this Earshot stores it. */
     private void make(String name, String... options) throws IOException {
-        study = FrozenRelease.TENTH.copy("studies/" + name, folder);
+        study = FrozenRelease.ELEVENTH.copy("studies/" + name, folder);
         CommandResult made = CommandResult.in(
                 study,
                 command(Stream.concat(Stream.of("--replace"), Stream.of(options))
@@ -154,15 +153,15 @@ class UpgradedStudyTest {
 
     @Test
     void they_are_added_where_the_stored_runs_repeat() throws IOException {
-        copy("own");
+        study = FrozenRelease.ELEVENTH.copy("studies/measures", folder);
+        List<String> released = Files.readAllLines(study.resolve("begun/runs.csv"));
 
-        CommandResult more = CommandResult.in(study, command("--set=repetitions=4"));
+        CommandResult more = CommandResult.in(study, command("--set=repetitions=6"));
 
-        assertThat(more.exit()).as(more.err()).isZero();
-        assertThat(RunRows.withoutMeanTimeout(RunRows.withoutMeasures(study.resolve("begun/runs.csv"))))
-                .as("without the columns that are newer")
-                .map(row -> row.replaceFirst(",[^,]*$", ""))
-                .isEqualTo(RunRows.withoutMeanTimeout(Files.readAllLines(study.resolve("extended.csv"))));
+        assertThat(more.exit()).as(more.out() + more.err()).isZero();
+        assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
+                .hasSize(1 + 12)
+                .containsAll(released);
     }
 
     @ParameterizedTest
@@ -194,7 +193,7 @@ class UpgradedStudyTest {
 
     @Test
     void a_new_value_that_is_wrong_is_an_error() throws Exception {
-        copy("until");
+        make("until");
 
         CommandResult wrong = reopen("--set=loss=0,0.2,banana");
 

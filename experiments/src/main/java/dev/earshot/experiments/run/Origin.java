@@ -125,11 +125,26 @@ public final class Origin {
         if (lines.isEmpty()) {
             return Optional.empty();
         }
-        String rules = value(lines, Key.RULES.word()).orElse(Key.RULES.ifUnnamed());
-        return Stream.of(rules.replaceAll("[\\[\\]]", "").split(", "))
+        return rules(lines)
                 .flatMap(text -> RuleSet.removedIn(text).stream())
                 .findFirst()
-                .or(() -> Optional.of(WarmUpRule.REMOVED).filter(any -> warmsUpWithin(folder)));
+                .or(() -> Optional.of(WarmUpRule.REMOVED).filter(any -> warmsUpWithin(folder)))
+                .or(() -> rules(lines)
+                        .flatMap(text -> RuleSet.changedIn(text).stream())
+                        .findFirst()
+                        .filter(any -> !isOfThisEarshot(folder)));
+    }
+
+    /** What {@code default} stood for when the folder's study was begun; empty if it has no such rules. */
+    public static Optional<String> defaultRules(Path folder) {
+        return rules(lines(folder))
+                .flatMap(text -> RuleSet.defaultIn(text).stream())
+                .findFirst();
+    }
+
+    private static Stream<String> rules(List<String> lines) {
+        String rules = value(lines, Key.RULES.word()).orElse(Key.RULES.ifUnnamed());
+        return Stream.of(rules.replaceAll("[\\[\\]]", "").split(", "));
     }
 
     /** Whether the folder has a study with all the values of the experiment that name a delay file. */

@@ -13,6 +13,7 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.text.UnknownFormException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,39 +22,37 @@ import java.util.stream.Stream;
 
 /**
  * The rules that are switched on: a row of {@link #TABLE}, and the rules that were added to it or taken from it. Stored
- * studies name their row, so a row that has been released never changes.
+ * studies name their row, so the switches of a row that has been released never change.
  *
  * @param row the name of the row
  * @param switches a bit for each rule that is on, at its ordinal
  */
 public record RuleSet(String row, int switches) {
 
-    /** The rules of releases 0.8.0 and 0.9.0. */
+    /** The rules that releases 0.8.0 and 0.9.0 switched on. Each acts as it does today. */
     public static final RuleSet RELEASE_0_8 =
             new RuleSet("0.8", bits(TELLING, QUIET, FALLBACK, EARLY_TELLING, MAJORITY_PACE, MEMORY, FLOW_CONTROL));
 
-    /** The rules of release 0.10.0. */
-    public static final RuleSet RELEASE_0_10 = RELEASE_0_8.named("default@0.10").with(SIDELINE, RuntimeRule.SILENCE);
+    /** The rules of a policy that names none. */
+    public static final RuleSet DEFAULT = RELEASE_0_8.named("default@0.11").with(SIDELINE, RuntimeRule.SILENCE);
 
     /** Rounds that close only as the algorithm and the policy say, and in which every process computes its result. */
     public static final RuleSet PLAIN = new RuleSet("plain", 0);
 
     /** All rows. */
-    public static final List<RuleSet> TABLE = List.of(RELEASE_0_8, RELEASE_0_10, PLAIN);
-
-    /** The rules of a policy that names none. */
-    public static final RuleSet DEFAULT = RELEASE_0_10;
+    public static final List<RuleSet> TABLE = List.of(RELEASE_0_8, DEFAULT, PLAIN);
 
     /** How long a deployed member waits for a word of a peer until it suspects that peer. */
     public static final Duration SILENCE = Duration.ofSeconds(1);
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
-            "default, which is stored as default@0.10, plain for rounds without help, or 0.8;"
+            "default, which is stored as default@0.11, plain for rounds without help, or 0.8;"
                     + " single rules are switched as in default - fallback or plain + telling";
 
-    /** The rows that stored files may name, and that no run follows any more. */
-    private static final List<String> REMOVED_ROWS = List.of("0.5", "0.6", "0.7");
+    /** The rows that stored files may name and that no run follows any more, each with the release that removed it. */
+    private static final Map<String, String> REMOVED_ROWS =
+            Map.of("0.5", "0.10.0", "0.6", "0.10.0", "0.7", "0.10.0", "default@0.10", "0.11.0");
 
     private static final String WINDOW = "window";
 
@@ -84,7 +83,26 @@ public record RuleSet(String row, int switches) {
 
     /** The text with the name of today's row in place of {@code default}. Whatever is stored names its rules so. */
     public static String pinned(String text) {
-        return DEFAULT_NAME.matcher(text).replaceFirst(DEFAULT.row);
+        return pinned(text, DEFAULT.row);
+    }
+
+    /** The same with the name that the default had in some release. */
+    public static String pinned(String text, String row) {
+        return DEFAULT_NAME.matcher(text).replaceFirst(Matcher.quoteReplacement(row));
+    }
+
+    /** The name of the row in a stored text, if that row is or was the default and is named after it. */
+    public static Optional<String> defaultIn(String stored) {
+        return Optional.of(rowIn(stored)).filter(name -> name.startsWith(DEFAULT_WORD + "@"));
+    }
+
+    /**
+     * Why runs that another Earshot made under these rules cannot be joined by new ones, although the text is still
+     * valid; empty if they can.
+     */
+    public static Optional<String> changedIn(String stored) {
+        return Optional.of("the rules " + RELEASE_0_8.row + " act differently since 0.11.0")
+                .filter(any -> rowIn(stored).equals(RELEASE_0_8.row));
     }
 
     /**
@@ -102,9 +120,9 @@ public record RuleSet(String row, int switches) {
     /** What the text asks for that was removed, and what replaces it; empty if there is nothing. */
     public static Optional<String> removedIn(String text) {
         String name = rowIn(text);
-        if (REMOVED_ROWS.contains(name)) {
-            return Optional.of(
-                    "the rules " + name + " were removed in 0.10.0; use default, or plain for rounds without help");
+        if (REMOVED_ROWS.containsKey(name)) {
+            return Optional.of("the rules " + name + " were removed in " + REMOVED_ROWS.get(name)
+                    + "; use default, or plain for rounds without help");
         }
         for (Matcher change = CHANGE.matcher(text.substring(name.length())); change.find(); ) {
             String word = change.group(2);
@@ -128,7 +146,7 @@ public record RuleSet(String row, int switches) {
         String text = pinned(given);
         String name = rowIn(text);
         RuleSet rules =
-                REMOVED_ROWS.contains(name) ? DEFAULT : row(name).orElseThrow(() -> new UnknownFormException(given));
+                REMOVED_ROWS.containsKey(name) ? DEFAULT : row(name).orElseThrow(() -> new UnknownFormException(given));
         String changes = text.substring(name.length()).stripTrailing();
         boolean hasWindow = name.equals("0.7");
         int end = 0;
@@ -154,9 +172,9 @@ public record RuleSet(String row, int switches) {
         return TABLE.stream().filter(it -> it.row.equals(name)).findFirst();
     }
 
-    /** Whether the text names a row that {@link #suspects}. The text may be that of a later release, or no rules at all. */
+    /** Whether the text names a row that {@link #suspects}. The text may be that of another release, or no rules at all. */
     public static boolean suspectsUnder(String text) {
-        return row(rowIn(pinned(text))).filter(RuleSet::suspects).isPresent();
+        return defaultIn(pinned(text)).isPresent();
     }
 
     private static RuntimeRule rule(String word) {
@@ -191,10 +209,10 @@ public record RuleSet(String row, int switches) {
 
     /**
      * Whether a simulation suspects a process after {@link #SILENCE}, as deployed members do under all rules, unless it
-     * is told otherwise. Under the other rows it does not, since their stored studies must repeat.
+     * is told otherwise. Under the other rows it sends no heartbeats unasked.
      */
     public boolean suspects() {
-        return row.equals(RELEASE_0_10.row);
+        return suspectsUnder(row);
     }
 
     /** These rules, with some more switched on. */

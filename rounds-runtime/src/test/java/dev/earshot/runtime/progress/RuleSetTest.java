@@ -27,13 +27,14 @@ class RuleSetTest {
     @Test
     void the_rows_that_stored_studies_name_never_change() {
         assertThat(words("0.8")).isEqualTo("telling quiet fallback early-telling majority-pace memory flow-control");
-        assertThat(words("default@0.10")).isEqualTo(words("0.8") + " sideline silence");
+        assertThat(words("default@0.11")).isEqualTo(words("0.8") + " sideline silence");
         assertThat(words("plain")).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
         "0.5, 'the rules 0.5 were removed in 0.10.0; use default', default",
+        "default@0.10 - quiet, 'the rules default@0.10 were removed in 0.11.0; use default', default - quiet",
         "0.7 - window - memory, the rules 0.7 were removed, default - memory",
         "0.8 + window - flow-control, have flow-control on in its place, 0.8",
         "0.7 - flow-control, the rules 0.7 were removed, default",
@@ -73,7 +74,7 @@ class RuleSetTest {
     void a_pinned_text_names_the_row_of_the_default() {
         assertThat(Stream.of("default", "default-quiet", "default@0.10 - quiet", "0.8")
                         .map(RuleSet::pinned))
-                .containsExactly("default@0.10", "default@0.10-quiet", "default@0.10 - quiet", "0.8");
+                .containsExactly("default@0.11", "default@0.11-quiet", "default@0.10 - quiet", "0.8");
     }
 
     @Test
