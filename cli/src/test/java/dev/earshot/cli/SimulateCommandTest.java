@@ -122,7 +122,7 @@ class SimulateCommandTest {
     @Tag("medium")
     @Test
     void a_run_in_one_jvm_takes_the_time_of_suspicion_and_one_on_processes_refuses_it() {
-        String command = "run LastVoting --n 3 --crash p0 --timeout 1h --suspect-after 1ms";
+        String command = "run LastVoting --n 3 --crash p0 --timeout 1h --suspect-after 500ms";
 
         assertThat(Ran.in(folder, command.split(" ")).out()).contains(" decided=1 ");
         assertThat(Ran.in(folder, (command + " --processes").split(" ")).err())

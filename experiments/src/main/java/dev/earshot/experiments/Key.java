@@ -125,9 +125,9 @@ public enum Key {
     /** When processes stop waiting for a silent one. */
     SUSPECT_AFTER(
             "suspect-after",
-            "When rounds stop waiting for a process that is down or, in a simulation, paused or cut off",
+            "After how long without a message or a heartbeat rounds stop waiting for a process",
             Suspicion.AUTO,
-            "a time such as 300ms, never, or auto, which is 1s under the default rules, as among deployed members, and"
+            "a time such as 2s, never, or auto, which is 1s under the default rules, as among deployed members, and"
                     + " never under others"),
     /** What the statistics of all instances leave out. */
     WARM_UP(

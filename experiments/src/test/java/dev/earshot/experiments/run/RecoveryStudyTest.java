@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The keys {@code journal} and {@code suspect-after}. */
 class RecoveryStudyTest {
     private static final String PAXOS = "protocol: ToyLastVoting\ntimeout: 100ms\nlimit: 5s\n";
-    private static final String PATIENT = "protocol: ToyOneThirdRule\nn: 4\nclose: all\ntimeout: 100ms\nlimit: 5s\n";
+    private static final String PATIENT = "protocol: ToyOneThirdRule\nn: 4\nclose: all\ntimeout: 2s\nlimit: 5s\n";
 
     @TempDir
     Path folder;
@@ -62,11 +62,13 @@ class RecoveryStudyTest {
 
     @Test
     void rounds_stop_waiting_for_a_process_that_has_long_been_silent() {
-        for (String fault : List.of("crash: p0", "partition: p1 p2 p3 | p0", "pause: p0@0ms..4s")) {
-            List<Double> firsts = figures(PATIENT + fault + "\nsuspect-after: [never, 30ms]", Metric.FIRST);
+        for (String fault : List.of("crash: p0", "partition: p1 p2 p3 | p0", "pause: p0@0ms..9s")) {
+            String keys = PATIENT + fault + "\nsuspect-after: [never, 500ms]";
+            List<Double> firsts = figures(keys, Metric.FIRST);
 
-            assertThat(firsts.get(0)).as(fault).isEqualTo(200e6);
-            assertThat(firsts.get(1)).as(fault).isEqualTo(35e6);
+            assertThat(firsts.get(0)).as(fault).isEqualTo(4e9);
+            // the heartbeats of 500 ms arrive, then the reports, and then the messages of the second round
+            assertThat(firsts.get(1)).as(fault).isEqualTo(515e6);
         }
     }
 
@@ -93,9 +95,9 @@ class RecoveryStudyTest {
 
         assertThat(folder.resolve("auto/experiment.txt"))
                 .content()
-                .contains("rules: [default@0.10 - quiet]")
+                .contains("rules: [default@0.11 - quiet]")
                 .doesNotContain("suspect-after");
-        assertThat(folder.resolve("auto/runs.csv")).content().contains(",default@0.10 - quiet,");
+        assertThat(folder.resolve("auto/runs.csv")).content().contains(",default@0.11 - quiet,");
         assertThat(folder.resolve("never/experiment.txt")).content().contains("suspect-after: [never]");
         assertThatThrownBy(() -> run("rules: default - quiet\nrepetitions: 1", "never"))
                 .isInstanceOf(BadExperimentException.class);
@@ -120,7 +122,8 @@ class RecoveryStudyTest {
 
     @Test
     void a_process_that_a_peer_hears_is_not_suspected() {
-        List<Double> causes = figures(PATIENT + "partition: cut(p0 -> p1)\nsuspect-after: [never, 0ms]", Metric.ENOUGH);
+        List<Double> causes =
+                figures(PATIENT + "partition: cut(p0 -> p1)\nsuspect-after: [never, 500ms]", Metric.ENOUGH);
 
         assertThat(causes.get(1)).isEqualTo(causes.get(0));
     }
@@ -150,7 +153,7 @@ class RecoveryStudyTest {
 
     @Test
     void a_worker_is_sent_both_keys() {
-        Setting setting = Toys.read(PATIENT + "journal: 2ms\ncrash: p0\nsuspect-after: 30ms")
+        Setting setting = Toys.read(PATIENT + "journal: 2ms\ncrash: p0\nsuspect-after: 500ms")
                 .settings()
                 .get(0);
 
@@ -158,7 +161,7 @@ class RecoveryStudyTest {
 
         assertThat(ExperimentRunner.simulated(sent, 1).get(Metric.LATENCY))
                 .isEqualTo(ExperimentRunner.simulated(setting, 1).get(Metric.LATENCY))
-                .isLessThan(100e6);
+                .isLessThan(1e9);
     }
 
     @Test

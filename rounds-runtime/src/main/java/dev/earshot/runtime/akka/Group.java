@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
@@ -11,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -153,6 +155,11 @@ public final class Group<I, O> implements AutoCloseable {
     /** The number of pending wake-ups. */
     int alarms() {
         return running.alarms();
+    }
+
+    /** Whom the process suspects for their silence. */
+    CompletableFuture<PidSet> suspected(int process) {
+        return running.suspected(process);
     }
 
     /** How much claim checking was done in the finished instances, if they are watched. */

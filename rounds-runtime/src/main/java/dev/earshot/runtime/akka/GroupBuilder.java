@@ -71,8 +71,8 @@ public final class GroupBuilder<I, O> {
     }
 
     /**
-     * Rounds stop waiting for a process that has been {@linkplain Group#crash down} for this long, if the algorithm
-     * allows any heard-of sets; a second by default.
+     * Rounds stop waiting for a process that nobody has heard for this long, if the algorithm allows any heard-of sets; a
+     * second by default. Processes send heartbeats every 250 ms, so a shorter time makes them suspect live ones.
      */
     public GroupBuilder<I, O> suspectAfter(Duration silence) {
         if (silence.isNegative()) {
@@ -83,7 +83,7 @@ public final class GroupBuilder<I, O> {
         return this;
     }
 
-    /** Rounds wait for a process that is down until their timeouts, however long it has been down. */
+    /** No heartbeats are sent, and rounds wait for a silent process until their timeouts. */
     public GroupBuilder<I, O> neverSuspect() {
         suspectAfter = null;
         return this;

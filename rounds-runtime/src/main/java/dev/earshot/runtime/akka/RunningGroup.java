@@ -3,6 +3,7 @@ package dev.earshot.runtime.akka;
 import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.member.Heartbeats;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.model.ModelContext;
 import dev.earshot.runtime.monitor.CutWatch;
@@ -10,6 +11,7 @@ import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.text.DurationText;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
@@ -47,9 +49,8 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private final Object proposing = new Object();
     private final Intake<P> intake;
     private final Set<CompletableFuture<ProcessStatus>> questions = ConcurrentHashMap.newKeySet();
-    private final CrashDetector detector;
-    /** Null for never. */
-    private final Duration suspectAfter;
+    /** By process; empty if nobody is suspected. Only the actor of a process uses its element. */
+    private final List<Heartbeats> heartbeats = new ArrayList<>();
 
     private long last;
     private volatile boolean stopped;
@@ -63,14 +64,13 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         this.protocol = protocol;
         this.faults = settings.faults;
         this.n = settings.n;
-        this.suspectAfter = settings.suspectAfter;
         this.mailboxes = new Mailboxes<>(n, settings.mailBound);
         this.intake = new Intake<>(n, Intake.PART, mailboxes::everybody);
-        this.detector = new CrashDetector(
-                n,
-                silent -> mailboxes.everybody(
-                        (member, now) -> member.suspect(silent.without(Pid.of(member.self())), now)));
         this.actors = actors(system);
+        for (int p = 0; p < heartbeats.size(); p++) {
+            Heartbeats own = heartbeats.get(p);
+            mailboxes.tell(p, (member, now) -> member.suspectBy(own, now));
+        }
         if (!ownsSystem) {
             actors.onShutdown(system, this::stop);
         }
@@ -93,6 +93,10 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         if (settings.sendable != null) {
             settings.sendable.guard(context);
         }
+        if (settings.suspectAfter != null) {
+            long patience = TimeUnit.NANOSECONDS.convert(settings.suspectAfter);
+            heartbeats.add(new Heartbeats(context, sender, patience, this::carry));
+        }
         return MemberMachine.builder(context, settings.through.apply(mailboxes.from(p.index())))
                 .limits(settings.mostInstances, settings.archived)
                 .seed(settings.seed)
@@ -102,6 +106,10 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 .overseen()
                 .retainUntilOver()
                 .build();
+    }
+
+    private void carry(int to, Heartbeats.Heartbeat heartbeat) {
+        mailboxes.tell(to, (member, now) -> heartbeats.get(to).receive(heartbeat, now));
     }
 
     CompletionStage<Decisions<O>> propose(List<?> inputs, Duration within) {
@@ -229,24 +237,13 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     void crash(Pid p) {
-        int process = checked(p);
-        synchronized (proposing) {
-            Runnable suspect = detector.crashed(p);
-            inOrder(process, (member, now) -> {
-                member.crash();
-                // counted from here, so that its last messages cannot come later and clear the suspicion
-                if (suspectAfter != null) {
-                    actors.after(suspectAfter, suspect);
-                }
-            });
-        }
+        inOrder(checked(p), (member, now) -> member.crash());
     }
 
     void restart(Pid p) {
         synchronized (proposing) {
             long lastNumber = last;
             inOrder(checked(p), (member, now) -> member.restart(lastNumber));
-            detector.restarted(p);
         }
     }
 
@@ -333,6 +330,12 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
         }
         questions.forEach(answer -> answer.completeExceptionally(reason));
+    }
+
+    CompletableFuture<PidSet> suspected(int process) {
+        CompletableFuture<PidSet> answer = new CompletableFuture<>();
+        mailboxes.tell(process, (member, now) -> answer.complete(member.suspected()));
+        return answer;
     }
 
     int alarms() {

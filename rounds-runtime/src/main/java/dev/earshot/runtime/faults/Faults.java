@@ -225,9 +225,7 @@ public final class Faults {
         private final Faults faults;
         private final int from;
         private final int n;
-        private final double rate;
-        private final long computing;
-        private final long skew;
+        private final Clocks clocks;
         private final ModelContext site;
         private final LinkModels<Delay> delays;
         private final LinkModels<MessageLoss> losses;
@@ -242,22 +240,41 @@ public final class Faults {
         private final long[] last;
 
         private Sender(Faults faults, int from, int n, Clocks clocks) {
+            this(
+                    faults,
+                    clocks,
+                    new ModelContext(faults.ofRun, faults.seed, Pid.of(from), n, clocks.rate(from)),
+                    faults.seed,
+                    faults.aligned);
+        }
+
+        private Sender(Faults faults, Clocks clocks, ModelContext site, long seed, boolean isAligned) {
             this.faults = faults;
-            this.from = from;
-            this.n = n;
-            this.rate = clocks.rate(from);
-            this.computing = clocks.computing(from);
-            this.skew = clocks.skew(from);
-            this.site = new ModelContext(faults.ofRun, faults.seed, Pid.of(from), n, rate);
+            this.from = site.process().index();
+            this.n = site.n();
+            this.clocks = clocks;
+            this.site = site;
             this.delays = new LinkModels<>(site.as(ModelContext.Role.DELAY));
             this.losses = new LinkModels<>(site.as(ModelContext.Role.LOSS));
-            this.random = new SplittableRandom(faults.seed * 31 + from);
-            this.alignment = faults.aligned ? new CommonRandomNumbers(faults.seed, from) : null;
+            this.random = new SplittableRandom(seed * 31 + from);
+            this.alignment = isAligned ? new CommonRandomNumbers(seed, from) : null;
             this.bad = new boolean[n];
             this.takenUp = new long[n];
             this.last = new long[n];
             Arrays.fill(takenUp, Long.MIN_VALUE);
             Arrays.fill(last, Long.MIN_VALUE);
+        }
+
+        /**
+         * The same links with random numbers, models and queues of their own, so that heartbeats change the fate of no
+         * message.
+         *
+         * @hidden
+         */
+        @Internal
+        public Sender forHeartbeats() {
+            long seed = new SplittableRandom(faults.seed).split().nextLong();
+            return new Sender(faults, clocks, site.unmeasured(), seed, alignment != null);
         }
 
         /** Whether nothing happens to messages at all at present. */
@@ -384,17 +401,17 @@ public final class Faults {
 
         /** How many nanoseconds the clock of the process advances per real nanosecond. */
         public double rate() {
-            return rate;
+            return clocks.rate(from);
         }
 
         /** The delay in nanoseconds with which the process starts an instance. */
         public long skew() {
-            return skew;
+            return clocks.skew(from);
         }
 
         /** How many nanoseconds the process takes for each message and each timer. */
         public long computing() {
-            return computing;
+            return clocks.computing(from);
         }
     }
 }

@@ -48,6 +48,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final MemberInterceptor<P> environment;
     private final int timersPerTick;
 
+    /** Null if the driver says whom to {@link #suspect}. */
+    private Heartbeats heartbeats;
+
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
     private long reconsiderAt = Long.MAX_VALUE;
@@ -277,7 +280,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         turn.at(now);
         if (up) {
             turn.heard(from, batch);
-            if (turn.silent().contains(from)) {
+            // with heartbeats, a message counts only after its delay
+            if (heartbeats == null && turn.silent().contains(from)) {
                 suspect(turn.silent().without(Pid.of(from)), now);
             }
             if (turn.buried().contains(from)) {
@@ -312,6 +316,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void handle(int from, byte kind, long number, int round, Object payload) {
+        if (heartbeats != null) {
+            heartbeats.heard(from, turn.now());
+            suspectByHeartbeats();
+        }
         router.handle(from, kind, number, round, payload);
     }
 
@@ -337,6 +345,32 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** From now on the process sends these heartbeats, and suspects as their detector says. With null it suspects nobody. */
+    public void suspectBy(Heartbeats own, long now) {
+        resumeHeartbeats(own);
+        if (own != null && up) {
+            own.begin(now);
+        }
+        suspect(PidSet.empty(), now);
+    }
+
+    /** The machine of a process that recovers takes over the heartbeats of the one that crashed. */
+    public void resumeHeartbeats(Heartbeats own) {
+        heartbeats = own;
+        outbox.heartbeats = own;
+    }
+
+    /** The processes that it suspects for their silence. */
+    public PidSet suspected() {
+        return turn.silent();
+    }
+
+    private void suspectByHeartbeats() {
+        if (!heartbeats.suspected().equals(turn.silent())) {
+            suspect(heartbeats.suspected(), turn.now());
+        }
+    }
+
     /** Handles the starts, messages, timers and notices that are due. */
     public void tick(long now) {
         turn.at(now);
@@ -359,8 +393,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Acts on new suspicions, and sends the notices that are due. */
+    /** Acts on new suspicions, and sends the heartbeats and notices that are due. */
     void endTick(long now) {
+        if (heartbeats != null && up) {
+            heartbeats.tick(now);
+            suspectByHeartbeats();
+        }
         if (reconsiderAt != Long.MAX_VALUE) {
             reconsiderAt = Long.MAX_VALUE;
             live.reconsider(reconnected);
@@ -385,7 +423,16 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** The time of the next {@link #tick}, or {@link Long#MAX_VALUE}. */
     public long nextTick() {
-        return environment.nextTick(Math.min(reconsiderAt, Math.min(deadlines.next(), done.noticeDue())));
+        return environment.nextTick(heartbeats == null || !up ? nextDue() : Math.min(nextDue(), heartbeats.nextTick()));
+    }
+
+    /** The same, as if there were no heartbeats. */
+    public long nextTickOfInstances() {
+        return environment.nextTick(nextDue());
+    }
+
+    private long nextDue() {
+        return Math.min(reconsiderAt, Math.min(deadlines.next(), done.noticeDue()));
     }
 
     /** The number of messages and outcomes that wait for {@link #flush}. */
@@ -423,6 +470,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         router.clear();
         environment.crash(this);
         outbox.clear();
+        if (heartbeats != null) {
+            heartbeats.crash();
+        }
         outcomes.tell();
     }
 

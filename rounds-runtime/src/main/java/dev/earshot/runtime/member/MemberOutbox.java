@@ -18,6 +18,8 @@ final class MemberOutbox {
     private int spares;
     private int gathered;
     private long posted;
+    /** Learns of each message; null if the process sends no heartbeats. */
+    Heartbeats heartbeats;
 
     MemberOutbox(int n, MemberInterceptor<?> environment, Transport transport) {
         this.n = n;
@@ -43,6 +45,9 @@ final class MemberOutbox {
     void post(int to, byte kind, long number, int round, Object payload, long now) {
         if (environment.post(this, to, kind, number, round, payload, now)) {
             posted++;
+            if (heartbeats != null) {
+                heartbeats.sent(to);
+            }
         }
     }
 

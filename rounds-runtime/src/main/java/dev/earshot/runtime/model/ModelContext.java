@@ -40,6 +40,8 @@ public final class ModelContext implements Context, MeasureSink {
         RoundProcess<?, ?> asking;
     }
 
+    private static final MeasureRecipient NOBODY = new MeasureRecipient() {};
+
     private final Map<Object, Object> ofRun;
     private final long seed;
     private final Pid process;
@@ -56,11 +58,22 @@ public final class ModelContext implements Context, MeasureSink {
      * @param ofRun a thread-safe map that the sites of one run share
      */
     public ModelContext(Map<Object, Object> ofRun, long seed, Pid process, int n, double rate) {
-        this(ofRun, mix(seed, process.index()), process, process, n, rate, new OfProcess());
+        this(ofRun, mix(seed, process.index()), process, process, n, rate, new OfProcess(), recipient(ofRun));
+    }
+
+    private static MeasureRecipient recipient(Map<Object, Object> ofRun) {
+        return ofRun.get(MessageMeter.class) instanceof MessageMeter meter ? meter.recipient() : NOBODY;
     }
 
     private ModelContext(
-            Map<Object, Object> ofRun, long seed, Pid process, Pid receiver, int n, double rate, OfProcess shared) {
+            Map<Object, Object> ofRun,
+            long seed,
+            Pid process,
+            Pid receiver,
+            int n,
+            double rate,
+            OfProcess shared,
+            MeasureRecipient recipient) {
         this.ofRun = ofRun;
         this.seed = seed;
         this.process = process;
@@ -68,9 +81,7 @@ public final class ModelContext implements Context, MeasureSink {
         this.n = n;
         this.rate = rate;
         this.shared = shared;
-        this.recipient = ofRun.get(MessageMeter.class) instanceof MessageMeter meter
-                ? meter.recipient()
-                : new MeasureRecipient() {};
+        this.recipient = recipient;
     }
 
     /** The site of a process that shares nothing with the others. */
@@ -85,12 +96,17 @@ public final class ModelContext implements Context, MeasureSink {
 
     /** The context of another model of this process. */
     public ModelContext as(Role role) {
-        return new ModelContext(ofRun, mix(seed, role.ordinal()), process, receiver, n, rate, shared);
+        return new ModelContext(ofRun, mix(seed, role.ordinal()), process, receiver, n, rate, shared, recipient);
     }
 
     /** The context of a link from this process. */
     public ModelContext towards(int to) {
-        return new ModelContext(ofRun, mix(seed, ~to), process, Pid.of(to), n, 1, shared);
+        return new ModelContext(ofRun, mix(seed, ~to), process, Pid.of(to), n, 1, shared, recipient);
+    }
+
+    /** The same context for models whose measures are dropped. */
+    public ModelContext unmeasured() {
+        return new ModelContext(ofRun, seed, process, receiver, n, rate, shared, NOBODY);
     }
 
     /** Sets when the run began, for a driver whose clock does not start at 0. */

@@ -1,21 +1,16 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.progress.RuleSet;
+import dev.earshot.runtime.member.FailureDetector;
 import dev.earshot.runtime.wire.JournalStanding.Doubt;
 import dev.earshot.runtime.wire.PeerAdmission;
-import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Records when a member last heard from each other one. Rounds stop waiting for those that are long silent. */
+/** Passes a member's signs of life to its failure detector, and says whom it hears. */
 final class Contacts {
     private static final long SILENT_MILLIS = 5_000;
-
-    /** A process is suspected after this many nanoseconds of silence. */
-    private static final long SUSPECT = RuleSet.SILENCE.toNanos();
 
     /** A carrier queues what a frozen peer does not take, so a peer gets this many bytes between two signs of life. */
     static final int MOST_UNANSWERED = 16 << 20;
@@ -23,50 +18,43 @@ final class Contacts {
     private final int self;
     private final PeerAdmission links;
     private final Notices notices;
-    private final long[] lastHeard;
+    private final FailureDetector detector;
     private final long[] unanswered;
-    /** Whom each process has last reported as silent; null until its first hello. */
-    private final PidSet[] reported;
 
-    private PidSet silent = PidSet.empty();
-    private PidSet suspected = PidSet.empty();
     private long lastSilence = Long.MIN_VALUE;
     private List<String> saidSilent;
 
-    Contacts(int n, int self, PeerAdmission links, Notices notices) {
+    Contacts(int n, int self, FailureDetector detector, PeerAdmission links, Notices notices) {
         this.self = self;
+        this.detector = detector;
         this.links = links;
         this.notices = notices;
-        this.lastHeard = new long[n];
         this.unanswered = new long[n];
-        this.reported = new PidSet[n];
-    }
-
-    /** Silence counts from now. */
-    void start(long now) {
-        Arrays.fill(lastHeard, now);
     }
 
     /** Returns who is still suspected. */
     PidSet heard(int from, long now) {
         if (links.isInDoubt(from) && !links.isInDoubt(self)) {
             // it takes no part, and may wait for its operator for long
-            return suspected;
+            return detector.suspected();
         }
-        lastHeard[from] = now;
         // a peer that speaks and does not hear has taken nothing
-        if (reported[from] == null || !reported[from].contains(self)) {
+        if (!detector.isSilentAt(from)) {
             unanswered[from] = 0;
         }
-        if (silent.contains(from)) {
-            silent = silent.without(Pid.of(from));
-            judge();
-        }
-        return suspected;
+        detector.heard(from, now);
+        links.reportSilent(detector.report());
+        return detector.suspected();
     }
 
+    /** A frame has left, with so many bytes that are no sign of life. */
     void sent(int to, int bytes) {
+        detector.sent(to);
         unanswered[to] += bytes;
+    }
+
+    boolean owesHeartbeat(int process) {
+        return detector.owesHeartbeat(process);
     }
 
     /** Whether the peer is to get only signs of life until it answers. */
@@ -79,20 +67,15 @@ final class Contacts {
     }
 
     void reports(int from, PidSet itsSilent) {
-        reported[from] = itsSilent;
-        judge();
+        detector.reported(from, itsSilent);
     }
 
     /** The processes that rounds need not wait for. */
     PidSet suspected(long now) {
-        for (int q = 0; q < lastHeard.length; q++) {
-            if (q != self && now - lastHeard[q] > SUSPECT && !silent.contains(q)) {
-                silent = silent.with(Pid.of(q));
-                judge();
-            }
-        }
-        lastSilence = silent.isEmpty() ? lastSilence : now;
-        return suspected;
+        detector.update(now);
+        links.reportSilent(detector.report());
+        lastSilence = detector.hasSilentPeer() ? now : lastSilence;
+        return detector.suspected();
     }
 
     /** When some process was last silent; the lowest long if none ever was. */
@@ -100,33 +83,19 @@ final class Contacts {
         return lastSilence;
     }
 
-    /**
-     * A silent process is not suspected while a peer hears it, or this member would leave phases that the others
-     * complete. A member without a majority suspects all that are silent, so that its instances notice when it is back.
-     */
-    private void judge() {
-        links.reportSilent(silent);
-        suspected = silent;
-        for (int q = 0; q < reported.length && 2 * silent.size() < reported.length; q++) {
-            if (reported[q] != null && !silent.contains(q)) {
-                suspected = suspected.and(reported[q]);
-            }
-        }
-    }
-
     /** -1 if the two have not accepted each other. */
     long silentMillis(int process, long now) {
         if (process == self) {
             return 0;
         }
-        return links.isLinked(process) ? TimeUnit.NANOSECONDS.toMillis(now - lastHeard[process]) : -1;
+        return links.isLinked(process) ? TimeUnit.NANOSECONDS.toMillis(now - detector.lastHeard(process)) : -1;
     }
 
     /** Says whom it hears of, if that has changed. */
     void report(long now) {
         List<String> heard = new ArrayList<>();
         List<String> unheard = new ArrayList<>();
-        for (int q = 0; q < lastHeard.length; q++) {
+        for (int q = 0; q < unanswered.length; q++) {
             long millis = silentMillis(q, now);
             if (q != self) {
                 (millis < 0 || millis > SILENT_MILLIS ? unheard : heard).add("p" + q);

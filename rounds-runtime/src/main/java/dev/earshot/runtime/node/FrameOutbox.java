@@ -21,9 +21,6 @@ final class FrameOutbox {
     private final ByteWriter[] bodies;
 
     private final ByteWriter scratch = new ByteWriter();
-    /** Whether a frame has gone to the process since the last heartbeat. */
-    private final boolean[] served;
-
     private long dropped;
 
     FrameOutbox(int n, int self, Wire wire, PeerAdmission links, Contacts contacts, NodePorts ports, Notices notices) {
@@ -34,7 +31,6 @@ final class FrameOutbox {
         this.ports = ports;
         this.notices = notices;
         this.bodies = Stream.generate(ByteWriter::new).limit(n).toArray(ByteWriter[]::new);
-        this.served = new boolean[n];
     }
 
     /** Adds a part that may leave at once. Returns false if no frame can hold it whole, as with an old result that is too large. */
@@ -93,7 +89,6 @@ final class FrameOutbox {
         byte[] body = bodies[to].take();
         byte[] frame = Arrays.copyOf(header, header.length + body.length);
         System.arraycopy(body, 0, frame, header.length, body.length);
-        served[to] = true;
         contacts.sent(to, body.length);
         ports.send(to, frame);
     }
@@ -113,14 +108,13 @@ final class FrameOutbox {
         links.speak(hellos, (hello, to) -> {
             Wire.writeHeader(self, hello.token(), scratch);
             hello.parts().forEach(part -> wire.write(part, scratch));
-            served[to] = true;
+            contacts.sent(to, 0);
             ports.send(to, scratch.take());
         });
         for (int to = 0; to < bodies.length; to++) {
-            if (bodies[to].size() > 0 || (beat && !served[to] && to != self)) {
+            if (bodies[to].size() > 0 || (beat && contacts.owesHeartbeat(to))) {
                 send(to);
             }
-            served[to] &= !beat;
         }
     }
 

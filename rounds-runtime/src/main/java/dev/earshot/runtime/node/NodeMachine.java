@@ -10,9 +10,11 @@ import dev.earshot.runtime.instances.InstanceHistory;
 import dev.earshot.runtime.instances.InstanceId;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.member.FailureDetector;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.ResultStore;
 import dev.earshot.runtime.model.ModelContext;
+import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sideline.Sidelining;
 import dev.earshot.runtime.storage.FolderMarks;
@@ -57,11 +59,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @NullMarked
 public final class NodeMachine<P extends RoundProcess<?, ?>> {
-    /** Each peer gets a frame at least this often, in nanoseconds. */
-    private static final long HEARTBEAT = 250_000_000;
-
-    private static final int BEATS_PER_HELLO = 4;
-
     /** After so many heartbeats, a member has usually met the peers that are up. */
     private static final int BEATS_TO_MEET = 12;
 
@@ -75,6 +72,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private final JournalStanding standing;
     private final PeerAdmission links;
     private final OperatorConsent consent;
+    private final FailureDetector detector;
     private final Contacts contacts;
     private final InboundFrameQueue intake;
     private final FrameInbox inbox;
@@ -94,8 +92,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     private final List<Runnable> givenUp = new ArrayList<>();
 
     private long now;
-    private long nextHeartbeat;
-    private long beats;
     private PidSet saidSidelined = PidSet.empty();
 
     /**
@@ -118,7 +114,6 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.groupCount = blueprint.groups;
         this.ports = ports;
         this.now = ports.now();
-        this.nextHeartbeat = now;
         this.notices = new Notices(self, ports::notice, ports::warning, ports::now);
         ModelContext site = ModelContext.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
         site.startedAt(now);
@@ -166,7 +161,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                             + " Consensus.allDecided() and whose good rounds can come in a later phase");
         }
         this.invariants = new NodeAssertions(self, this::isSynced);
-        this.contacts = new Contacts(n, self, links, notices);
+        this.detector = new FailureDetector(n, self, RuleSet.SILENCE.toNanos(), context::isCutOff, now);
+        this.contacts = new Contacts(n, self, detector, links, notices);
         this.outbox = new FrameOutbox(n, self, blueprint.wire, links, contacts, ports, notices);
         this.groups = new Groups<>(
                 blueprint,
@@ -248,7 +244,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** Resumes the instances of the journal. Call this once, and then run a turn. */
     public void start() {
         begin();
-        contacts.start(now);
+        detector.countSilenceFrom(now);
         if (links.isAdmitted()) {
             groups.admit(links.bar(), links.barred());
             journal.ifPresent(this::recover);
@@ -371,12 +367,12 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     public long finish() {
 
         readFrames();
-        consent.ask(context.n() == 1 || beats > BEATS_TO_MEET);
+        consent.ask(context.n() == 1 || detector.beats() > BEATS_TO_MEET);
         inbox.admitGroups();
         groups.suspect(contacts.suspected(now));
         long next = runGroups();
-        boolean beat = now >= nextHeartbeat;
-        boolean hellos = beat && beats++ % BEATS_PER_HELLO == 0;
+        boolean beat = now >= detector.nextBeat();
+        boolean hellos = beat && detector.repeatsReport();
         invariants.hellosLeave(!links.needsSync(), position());
         if (beat && !isUnconfirmed()) {
             groups.repeatOffers();
@@ -384,7 +380,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         links.requestPages(beat, (request, to) -> outbox.add(to, request));
         outbox.flush(beat, hellos);
         if (beat) {
-            nextHeartbeat = now + HEARTBEAT;
+            detector.endBeat(now);
         }
         if (hellos) {
             contacts.report(now);
@@ -393,7 +389,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
             }
             reportSidelined();
         }
-        return Math.min(next, nextHeartbeat);
+        return Math.min(next, detector.nextBeat());
     }
 
     /** Lets timers run out, syncs, and releases what waited for that. Returns the time of the next timer. */
@@ -569,6 +565,10 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     PidSet sidelined() {
         Sidelining sidelining = context.sidelining();
         return sidelining == null ? PidSet.empty() : sidelining.sidelined();
+    }
+
+    PidSet suspected() {
+        return detector.suspected();
     }
 
     int undecided() {

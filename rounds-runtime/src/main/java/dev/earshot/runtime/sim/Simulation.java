@@ -8,6 +8,7 @@ import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Journals;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.runtime.member.Batch;
+import dev.earshot.runtime.member.Heartbeats;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Transport;
@@ -26,6 +27,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -62,6 +64,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private final long coins;
     private final boolean likeGroup;
     private final List<Faults.Sender> senders = new ArrayList<>();
+    private final List<ProcessContext<P>> contexts = new ArrayList<>();
     private final List<Transport> transports = new ArrayList<>();
     private final List<MemberMachine<P>> members = new ArrayList<>();
     private final Agenda agenda;
@@ -82,14 +85,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private long replacedMessages;
     private Counters.Counts replacedCounts;
     /** Null unless silent processes are suspected. */
-    private SimulatedFailureDetector silence;
-
-    /** That of the faults when the suspicions were last updated; null if they never were. */
-    private Object linkState;
-
-    private final long[] pausedUntil;
-    /** When suspicions may change next. */
-    private long silenceDue = Long.MAX_VALUE;
+    private HeartbeatSchedule<P> heartbeats;
 
     private Sight sight;
     private long now;
@@ -148,11 +144,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         this.policy = policy;
         this.faults = faults;
         this.coins = coins;
-        this.pausedUntil = new long[n];
         this.agenda = new Agenda(n);
         this.touched = new int[n];
         this.isTouched = new boolean[n];
-        List<ProcessContext<P>> contexts = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             int self = p;
             senders.add(faults.from(Pid.of(p), n));
@@ -191,10 +185,10 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     }
 
     /**
-     * From now on a process stops waiting for another one that has been down, paused or cut off for this long, from it and from all that it hears,
-     * if the algorithm allows any heard-of sets. It waits again as soon as that ends. No heartbeats are sent, so
-     * loss alone raises no suspicion. Under the default rules the time is a second, as among deployed members; under other rules,
-     * nobody is suspected without this call.
+     * From now on a process stops waiting for another one that neither it nor its peers have heard for this long, if the
+     * algorithm allows any heard-of sets. It waits again as soon as it hears that one. Processes then send heartbeats every
+     * 250 ms, which the faults lose and delay like messages, so a suspicion can be wrong. Under the default rules the time
+     * is a second, as among deployed members; under other rules, nobody is suspected without this call.
      *
      * @throws IllegalArgumentException if the time is negative
      */
@@ -203,8 +197,17 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             throw new IllegalArgumentException(
                     "the time until a process is suspected must not be negative, but is " + DurationText.of(silent));
         }
-        silence = new SimulatedFailureDetector(n, silent.toNanos());
-        silenceDue = now;
+        long patience = TimeUnit.NANOSECONDS.convert(silent);
+        heartbeats = new HeartbeatSchedule<>(members, faults, patience, now);
+        for (int p = 0; p < n; p++) {
+            members.get(p).suspectBy(heartbeats.add(contexts.get(p), senders.get(p), this::carry), now);
+            touch(p);
+        }
+    }
+
+    private void carry(int to, Heartbeats.Heartbeat heartbeat) {
+        heartbeats.of(to).receive(heartbeat, now);
+        touch(to);
     }
 
     /**
@@ -213,50 +216,22 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      * @since 0.10.0
      */
     public void neverSuspect() {
-        silence = null;
-        silenceDue = Long.MAX_VALUE;
-        for (int p = 0; p < n && linkState != null; p++) {
-            if (members.get(p).isUp()) {
-                members.get(p).suspect(PidSet.empty(), now);
-                touch(p);
-            }
+        for (int p = 0; p < n && heartbeats != null; p++) {
+            members.get(p).suspectBy(null, now);
+            touch(p);
         }
+        heartbeats = null;
     }
 
-    /** The caller may change the links through any reference to the faults. */
-    private void noticeChangedLinks() {
-        if (linkState != faults.linkState()) {
-            disturbed();
-        }
+    /** Whom the process suspects for their silence. */
+    PidSet suspected(int process) {
+        return members.get(process).suspected();
     }
 
-    private void updateSuspicions() {
-        linkState = faults.linkState();
-        silenceDue = Long.MAX_VALUE;
-        for (int p = 0; p < n; p++) {
-            if (pausedUntil[p] > now) {
-                silenceDue = Math.min(silenceDue, pausedUntil[p]);
-            }
-            if (members.get(p).isUp()) {
-                silenceDue = Math.min(silenceDue, silence.update(p, this::isDead, now));
-            }
-        }
-        for (int p = 0; p < n; p++) {
-            if (members.get(p).isUp()) {
-                members.get(p).suspect(silence.suspected(p), now);
-                touch(p);
-            }
-        }
-    }
-
-    private boolean isDead(int from, int to) {
-        return !members.get(from).isUp() || pausedUntil[from] > now || faults.divides(from, to);
-    }
-
-    /** Something has happened that may begin or end a silence. */
+    /** Something other than heartbeats has happened. */
     private void disturbed() {
-        if (silence != null) {
-            silenceDue = now;
+        if (heartbeats != null) {
+            heartbeats.disturbed(now);
         }
     }
 
@@ -321,6 +296,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             members.forEach(MemberMachine::allowGaps);
         }
         lastNumber = number;
+        disturbed();
         Instance<P> told = recovery == null ? instance : recovery.open(number, inputs, instance, patient);
         for (int p = 0; p < n; p++) {
             // a process with a journal starts it when it is back
@@ -344,30 +320,30 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     }
 
     /**
-     * Advances to the time of the next event, and executes it.
+     * Advances to the time of the next event, and executes it. Heartbeats are events only while an instance runs or another
+     * event is to come, and not for long, so they keep no simulation going.
      *
      * @param limit the latest time to advance to
      * @return false if nothing happens until then
      */
     public boolean advance(long limit) {
         settle();
-        noticeChangedLinks();
-        long next = Math.min(agenda.first(), silenceDue);
-        if (!happenings.isEmpty()) {
-            next = Math.min(next, happenings.peek().at());
-        }
+        long other = happenings.isEmpty()
+                ? agenda.first()
+                : Math.min(agenda.first(), happenings.peek().at());
+        long next = heartbeats == null ? other : heartbeats.nextEvent(other, limit, now);
         if (next > limit) {
             return false;
         }
         now = Math.max(now, next);
+        if (other <= now) {
+            disturbed();
+        }
         while (!happenings.isEmpty() && happenings.peek().at() <= now) {
             happenings.poll().what().run();
         }
-        noticeChangedLinks();
-        if (silenceDue <= now) {
-            updateSuspicions();
-        }
-        for (int p = agenda.due(0, now); p >= 0; p = agenda.due(p + 1, now)) {
+        Agenda ticks = heartbeats == null ? agenda : heartbeats.ticks();
+        for (int p = ticks.due(0, now); p >= 0; p = ticks.due(p + 1, now)) {
             members.get(p).tick(now);
             touch(p);
         }
@@ -403,7 +379,10 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         for (int i = 0; i < touchedCount; i++) {
             int p = touched[i];
             isTouched[p] = false;
-            agenda.set(p, members.get(p).nextTick());
+            agenda.set(p, members.get(p).nextTickOfInstances());
+            if (heartbeats != null) {
+                heartbeats.schedule(p);
+            }
         }
         touchedCount = 0;
     }
@@ -449,10 +428,6 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         } else if (members.get(process).isUp()) {
             recovery.crash(members.get(process));
         }
-        pausedUntil[process] = 0;
-        if (silence != null) {
-            silence.forget(process);
-        }
         disturbed();
         touch(process);
     }
@@ -466,9 +441,12 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             replaced++;
             replacedMessages += old.posted();
             replacedCounts = replacedCounts == null ? old.counts() : replacedCounts.plus(old.counts());
-            members.set(
-                    process,
-                    machine(ProcessContext.of(protocol, senders.get(process).site(), policy)));
+            contexts.set(
+                    process, ProcessContext.of(protocol, senders.get(process).site(), policy));
+            members.set(process, machine(contexts.get(process)));
+            if (heartbeats != null) {
+                members.get(process).resumeHeartbeats(heartbeats.of(process));
+            }
             recovery.recover(members.get(process), now);
         }
         disturbed();
@@ -478,9 +456,6 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     @Override
     public void pause(int process, long nanos) {
         members.get(process).pause(nanos, now);
-        if (members.get(process).isUp()) {
-            pausedUntil[process] = Math.max(pausedUntil[process], now) + nanos;
-        }
         disturbed();
         touch(process);
     }

@@ -70,11 +70,8 @@ class GroupTest {
 
     @Test
     void rounds_stop_waiting_for_a_process_that_is_down_and_wait_for_it_once_it_is_back() {
-        try (Group<Integer, Integer> group = Group.of(3, LAST_VOTING)
-                .policy(LONG)
-                .suspectAfter(Duration.ZERO)
-                .recorded()
-                .start()) {
+        try (Group<Integer, Integer> group =
+                Group.of(3, LAST_VOTING).policy(LONG).recorded().start()) {
             group.crash(Pid.of(0));
             Decisions<Integer> without = await(group.propose(List.of(0, 1, 2)));
             group.restart(Pid.of(0));
@@ -93,19 +90,6 @@ class GroupTest {
                             .heardOf())
                     .contains(Pid.of(0));
         }
-    }
-
-    @Test
-    void a_crash_that_is_over_raises_no_suspicion() {
-        List<PidSet> told = new ArrayList<>();
-        CrashDetector detector = new CrashDetector(3, told::add);
-        Runnable brief = detector.crashed(Pid.of(0));
-        detector.restarted(Pid.of(0));
-        brief.run();
-        detector.crashed(Pid.of(1)).run();
-        detector.restarted(Pid.of(1));
-
-        assertThat(told).containsExactly(PidSet.of(Pid.of(1)), PidSet.empty());
     }
 
     @Test

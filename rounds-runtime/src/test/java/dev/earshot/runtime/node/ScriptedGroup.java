@@ -58,6 +58,8 @@ final class ScriptedGroup {
     LongFunction<?> joining;
 
     long now;
+    /** Until when each member runs no turn. */
+    final long[] pausedUntil = new long[3];
 
     private final Map<Integer, NodeMachine<?>> up = new TreeMap<>();
     private final long[] due = new long[3];
@@ -88,6 +90,7 @@ final class ScriptedGroup {
             machine.start();
             up.put(p, machine);
             due[p] = now;
+            pausedUntil[p] = now;
         }
     }
 
@@ -171,7 +174,7 @@ final class ScriptedGroup {
                 }
             }
             for (int p = 0; p < due.length; p++) {
-                if (due[p] <= now && up.containsKey(p)) {
+                if (Math.max(due[p], pausedUntil[p]) <= now && up.containsKey(p)) {
                     turn(p);
                 }
             }
