@@ -61,8 +61,17 @@ class MissedDecisionsTest {
         decide(LongStream.of(1));
         crash(2);
         decide(instances);
+        awaitEndOfInstances();
         crash(0, 1);
         start(0, 1, 2);
+    }
+
+    /** Until p2 is suspected, the instances linger for it with their results, also across a restart. */
+    private void awaitEndOfInstances() {
+        Members.await(
+                kit,
+                () -> members.values().stream()
+                        .allMatch(it -> Members.status(kit, it).live() == 0));
     }
 
     private CompletableFuture<List<Long>> read(long first, int count) {
@@ -98,11 +107,7 @@ class MissedDecisionsTest {
         decide(LongStream.of(1));
         crash(2);
         decide(LongStream.rangeClosed(2, 200));
-        // until p2 is suspected, the instances linger for it with their results
-        Members.await(
-                kit,
-                () -> members.values().stream()
-                        .allMatch(it -> Members.status(kit, it).live() == 0));
+        awaitEndOfInstances();
         start(2);
 
         var read = MemberBehavior.decisions(members.get(2))

@@ -2,9 +2,12 @@ package dev.earshot.protocols.progress;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -44,13 +47,22 @@ record ProgressLine(String text, String claim, String demand) {
     List<PidSet> smallestLiveSets(int n, Map<String, Integer> parameters, PidSet actors) {
         Map<String, Integer> values = new HashMap<>(parameters);
         values.put("n", n);
-        List<PidSet> allowed = LongStream.range(1, 1L << n)
+        return smallest(n, live -> new Group(n, values, actors, live).meets(demand));
+    }
+
+    /** The allowed sets of which no proper subset is allowed, by their size. */
+    static List<PidSet> smallest(int n, Predicate<PidSet> isAllowed) {
+        List<PidSet> found = new ArrayList<>();
+        List<PidSet> all = LongStream.range(1, 1L << n)
                 .mapToObj(PidSet::ofBits)
-                .filter(live -> new Group(n, values, actors, live).meets(demand))
+                .sorted(Comparator.comparingInt(PidSet::size))
                 .toList();
-        return allowed.stream()
-                .filter(live -> allowed.stream().noneMatch(it -> !it.equals(live) && it.isSubsetOf(live)))
-                .toList();
+        for (PidSet live : all) {
+            if (found.stream().noneMatch(it -> it.isSubsetOf(live)) && isAllowed.test(live)) {
+                found.add(live);
+            }
+        }
+        return found;
     }
 
     private record Group(int n, Map<String, Integer> values, PidSet actors, PidSet live) {
