@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("medium")
 class ToldCatalogueTest {
     private static final int N = 5;
-    private static final int SEEDS = Integer.getInteger("told.seeds", 40);
+    private static final int SEEDS = 40;
     private static final long MILLISECOND = 1_000_000;
     private static final RoundPolicy POLICY =
             RoundPolicy.timeout(Duration.ofMillis(20)).acknowledgingSynchrony();
