@@ -112,6 +112,57 @@ class DecidesByMajorityTest {
         }
     }
 
+    /** Waits for a majority and its input as a margin. The largest input overflows, and it decides alone. */
+    static final class Margin extends Hasty {
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (in.size() > n() / 2 + Math.max(0, x)) {
+                decide(1);
+            }
+        }
+    }
+
+    static final class CappedMargin extends Hasty {
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (in.size() > n() / 2 + Math.min(10, Math.max(0, x))) {
+                decide(1);
+            }
+        }
+    }
+
+    /** Its sum can overflow only once a majority is heard of. */
+    static final class Surcharge extends Hasty {
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (2 * in.size() > n()) {
+                decide(x + 1);
+            }
+        }
+    }
+
+    /** The logic takes the test for false, although the largest input passes it. */
+    static final class Wrapping extends Patient {
+        @Override
+        protected void init(Integer input) {
+            x = input;
+            if (input + 1 < input) {
+                decide(0);
+            }
+        }
+    }
+
+    /** Its sum overflows only with one message, which an assumption may exclude. */
+    static final class Lonely extends Hasty {
+        @Override
+        void receive(Mailbox<Integer> in) {
+            int extra = in.size() == 1 && n() > 50 ? Integer.MAX_VALUE : 0;
+            if (in.size() > n() / 2 + extra) {
+                decide(1);
+            }
+        }
+    }
+
     static final class Preset extends Patient {
         @Override
         protected void init(Integer input) {
@@ -337,6 +388,38 @@ class DecidesByMajorityTest {
     void a_condition_on_inputs_does_not_count() {
         assertThat(verdict(Approval::new, spec -> spec.given("small", g -> g.forAll(p -> p.x <= 1000))))
                 .isInstanceOf(Verdict.Unknown.class);
+    }
+
+    private static <P extends Hasty> Verdict verdictOnSmallInputs(Supplier<P> maker) {
+        return verdict(maker, spec -> {
+            spec.given("small", g -> g.forAll(p -> p.x <= 10));
+            spec.invariant("they stay small", g -> g.forAll(p -> p.x <= 10));
+        });
+    }
+
+    @Tag("medium")
+    @Test
+    void no_overflow_is_excluded_by_a_condition_on_inputs_or_by_an_assumption() {
+        List<Verdict> verdicts = List.of(
+                verdictOnSmallInputs(Margin::new), verdict(Lonely::new, spec -> spec.assume(PerRound.complete())));
+
+        assertThat(verdicts)
+                .allSatisfy(verdict -> assertThat(verdict)
+                        .isInstanceOfSatisfying(
+                                Verdict.Unknown.class,
+                                it -> assertThat(it.why())
+                                        .matches(
+                                                "the claim also covers the runs that given and assume exclude, and for those it"
+                                                        + " is not proved that, in Exchange at DecidesByMajorityTest.java:\\d+,"
+                                                        + " .* stays within int")));
+        assertThat(verdictOnSmallInputs(Wrapping::new).isGood()).isFalse();
+    }
+
+    @Tag("medium")
+    @Test
+    void either_edit_that_the_report_gives_against_overflow_proves_it() {
+        assertThat(verdictOnSmallInputs(CappedMargin::new)).isInstanceOf(Verdict.Proved.class);
+        assertThat(verdictOnSmallInputs(Surcharge::new)).isInstanceOf(Verdict.Proved.class);
     }
 
     @Tag("medium")

@@ -71,8 +71,10 @@ final class MajorityVerdict {
         List<ProofObligation> obligations = output.map(
                         it -> MajorityObligations.of(problem.read(), it, where, this::isProved))
                 .orElse(List.of());
-        boolean isProved = !obligations.isEmpty() && obligations.stream().allMatch(this::isProved);
-        Verdict verdict = isProved ? ofProof() : ofNoProof(output.isPresent());
+        Optional<ProofObligation> open =
+                obligations.stream().filter(it -> !isProved(it)).findFirst();
+        boolean isProved = output.isPresent() && open.isEmpty();
+        Verdict verdict = isProved ? ofProof() : ofNoProof(open);
         Optional<Trace> run = PartitionedRuns.search(problem.instances()::among, services.scheduler()::isCancelled);
         if (run.isPresent()) {
             if (verdict.isGood()) {
@@ -87,7 +89,7 @@ final class MajorityVerdict {
         return row(verdict, scope, obligations.stream().map(this::report).toList());
     }
 
-    /** The relations say what the code does only if no operation overflows, and that rests on the invariants. */
+    /** The relations say what the code does only if no operation overflows, and that may rest on the invariants. */
     private Verdict ofProof() {
         if (problem.protocol().isAltered()) {
             return unknown("messages may be altered, so a liar could deny that it has taken part", REMOVAL);
@@ -108,14 +110,22 @@ final class MajorityVerdict {
                 : new Verdict.Given(open, open.stream().anyMatch(broken::containsKey));
     }
 
-    private static Verdict ofNoProof(boolean isOutputRead) {
-        return isOutputRead
+    /** @param open absent if the output cannot be read */
+    private static Verdict ofNoProof(Optional<ProofObligation> open) {
+        if (open.isEmpty()) {
+            return unknown("output() cannot be read as logic", "simplify output(), or " + REMOVAL);
+        }
+        return open.get().kind() == ProofObligation.Kind.IN_RANGE
                 ? unknown(
+                        "the claim also covers the runs that given and assume exclude, and for those it is not proved that, "
+                                + open.get().name(),
+                        "let the code itself keep the operands in range, as with Math.min, or compute the value only once"
+                                + " a majority is heard of; otherwise " + REMOVAL)
+                : unknown(
                         "it is not proved that no result comes before some process has heard of a majority in one round",
                         "let each result depend on a field that init sets to a constant, and that only a majority of"
                                 + " messages changes; assume, given and invariants do not count here. Otherwise "
-                                + REMOVAL)
-                : unknown("output() cannot be read as logic", "simplify output(), or " + REMOVAL);
+                                + REMOVAL);
     }
 
     private static Verdict unknown(String why, String hint) {

@@ -11,17 +11,21 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.Layout;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.Tautology;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.obligation.ProofObligation.Kind;
+import dev.earshot.verifier.prove.reduction.MailboxAxioms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,16 +43,23 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The hypotheses are the constraints and the enforced condition, since the runtime checks these. It cannot check
  * assumptions or conditions on inputs, so neither they nor the invariants, which rest on them, are used.
+ *
+ * <p>The relations say what the code does only while no integer overflows. The other proofs show that only of the runs that
+ * those premises allow. So where there are any, it is proved again of all states without a majority.
  */
 @NullMarked
 public final class MajorityObligations {
     /** The cases double with each parameter. */
     private static final int MOST_SPLITS = 4;
 
+    /** A condition that follows within so many cases needs no solver. */
+    private static final int CASES = 64;
+
     private final RoundSystem system;
     private final OutputReading output;
     private final CodePlace where;
     private final List<Labelled> constants;
+    private final boolean hasUncheckedPremises;
     /** The case of the parameters that these obligations are about. */
     private final List<Labelled> cases;
 
@@ -63,7 +74,10 @@ public final class MajorityObligations {
         this.system = system;
         this.output = output;
         this.where = where;
-        this.constants = new Premises(system).constants();
+        Premises premises = new Premises(system);
+        this.constants = premises.constants();
+        this.hasUncheckedPremises =
+                !premises.given().isEmpty() || !system.assumptions().isEmpty();
         Set<Function> relevant = influencingOutput();
         for (Layout.Update update : system.initial().updates()) {
             if (relevant.contains(update.function()) && update.value() instanceof Literal constant) {
@@ -129,7 +143,57 @@ public final class MajorityObligations {
                 .map(present -> Terms.forAll(output.process(), Terms.not(withConstants(present))))
                 .toList());
         all.add(obligation(Kind.FOLLOWS, "no result until a majority is heard of", 0, List.of(), none));
+        if (hasUncheckedPremises) {
+            all.addAll(againstOverflow());
+        }
         return all;
+    }
+
+    private List<ProofObligation> againstOverflow() {
+        IntegerRangePremises integers = new IntegerRangePremises(system);
+        List<ProofObligation> all = new ArrayList<>();
+        for (Definedness each : system.initial().defined()) {
+            faithful(each, "init", 0, List.of()).ifPresent(all::add);
+        }
+        for (RoundRelation round : system.rounds()) {
+            int place = round.index();
+            List<Labelled> mailboxes = new ArrayList<>(withoutMajority(round));
+            round.operators().stream()
+                    .flatMap(operator -> MailboxAxioms.of(operator, round.operators()).stream())
+                    .forEach(it -> mailboxes.add(new Labelled(it.label(), withConstants(it.formula()))));
+            for (Definedness each : operations(round, integers)) {
+                Definedness reached = integers.inBegunRounds(place, each);
+                faithful(reached.with(withConstants(reached.condition())), round.name(), place, mailboxes)
+                        .ifPresent(all::add);
+            }
+        }
+        return all.stream().map(integers::withRanges).toList();
+    }
+
+    /** Those of {@code output}, {@code send}, the enforced condition, and {@code update} where that condition holds. */
+    private List<Definedness> operations(RoundRelation round, IntegerRangePremises integers) {
+        List<Definedness> all = new ArrayList<>();
+        for (Definedness each : round.defined()) {
+            Term runs = round.isBeforeHearing(each) ? Literal.TRUE : closes(round, round.process());
+            Definedness guarded = each.with(Terms.implies(runs, each.condition()));
+            all.add(round.isOfOutput(each) ? guarded : integers.inEndedRounds(round.index(), guarded));
+        }
+        system.enforced()
+                .ifPresent(enforced -> enforced.at()
+                        .get(round.index())
+                        .defined()
+                        .forEach(each -> all.add(each.with(enforced.closed(each.closed())))));
+        return all;
+    }
+
+    /** That the operation has the value that the logic gives it. An operation that throws only stops its process. */
+    private Optional<ProofObligation> faithful(Definedness each, String code, int round, List<Labelled> mailboxes) {
+        Term goal = system.counters().leftOutOf(each.closed());
+        boolean isNeeded = (each.isInRange() || each.kind() == Definedness.Kind.MODELLED)
+                && !system.counters().covers(each)
+                && !Tautology.isFound(goal, CASES);
+        String what = "in " + code + " at " + each.where() + ", " + each.what();
+        return isNeeded ? Optional.of(obligation(Kind.IN_RANGE, what, round, mailboxes, goal)) : Optional.empty();
     }
 
     /** Drops the functions that the round may change, and gives the obligations of the others that are not trivial. */
@@ -140,13 +204,13 @@ public final class MajorityObligations {
             if (constant == null || withConstants(update.value()).equals(constant)) {
                 continue;
             }
-            Term stays = Terms.implies(closes(round, update), Terms.eq(update.value(), constant));
+            Term stays = Terms.implies(closes(round, update.arguments().get(0)), Terms.eq(update.value(), constant));
             ProofObligation obligation = obligation(
                     Kind.KEPT,
                     "without a majority, " + round.name() + " keeps "
                             + update.function().name(),
                     round.index(),
-                    List.of(atMostHalf(Vocabulary.heard(p, q), "heard"), atMostHalf(round.received(p, q), "received")),
+                    withoutMajority(round),
                     Terms.forAll(update.arguments(), withConstants(stays)));
             if (isProved.test(obligation)) {
                 kept.add(obligation);
@@ -158,10 +222,12 @@ public final class MajorityObligations {
     }
 
     /** A process that may not close the round keeps its state, and nobody hears of it in a later round. */
-    private Term closes(RoundRelation round, Layout.Update update) {
-        return system.enforced()
-                .map(it -> it.allows(update.arguments().get(0), round.index()))
-                .orElse(Literal.TRUE);
+    private Term closes(RoundRelation round, Var process) {
+        return system.enforced().map(it -> it.allows(process, round.index())).orElse(Literal.TRUE);
+    }
+
+    private List<Labelled> withoutMajority(RoundRelation round) {
+        return List.of(atMostHalf(Vocabulary.heard(p, q), "heard"), atMostHalf(round.received(p, q), "received"));
     }
 
     private Labelled atMostHalf(Term counted, String word) {
