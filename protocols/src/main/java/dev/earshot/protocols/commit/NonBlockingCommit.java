@@ -100,6 +100,7 @@ public final class NonBlockingCommit extends DecidingProcess<Vote, Outcome> {
             spec.termination("all decide in round f + 1")
                     .from("f rounds are over", g -> g.forAll(p -> g.round() == p.f))
                     .then("all have decided", Consensus.allDecided());
+            spec.allowTelling("all have decided after round f + 1, and nobody before");
         }
     }
 }

@@ -113,7 +113,7 @@ public abstract class OneStep<V, C extends RoundProcess<V, V>> extends Sequence<
                     .in(Fast.Exchange.class);
             spec.reachable("one decides before another", Consensus.someDecided());
             Sequence.termination(spec, "all decide in a good phase", Consensus.allDecided());
-            spec.allowTelling();
+            spec.allowTelling("equal inputs are decided in one step");
             spec.decidesByMajority();
         }
     }

@@ -14,6 +14,7 @@ import dev.earshot.specs.Spec.Guide;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ToldResults;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Lambdas;
@@ -97,7 +98,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         Term formula = Literal.TRUE;
         try {
             Call call = new Call(machine, "claim", "", List.of(), new LinkedHashMap<>(), Path.START, null);
-            Val result = Lambdas.apply(call, functional, machine.constants.of(claim), values);
+            Val result = machine.questions.of(
+                    claim, () -> Lambdas.apply(call, functional, machine.constants.of(claim), values));
             if (!(result instanceof Val.Poison)) {
                 formula = Numbers.asBool(result);
                 Target.requireSame(formula, "the claim");
@@ -306,6 +308,9 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     private GuidedClaim inItsPhases(Claim<P> claim, GuidedClaim read) {
         if (claim.kind() == Claim.Kind.STEP || ClaimWatch.isAsked(protocol, claim, rounds, true)) {
             return read;
+        }
+        if (read.at(order.opening()).isPresent()) {
+            machine.questions.noteFirstPhase(ToldResults.code(claim));
         }
         Term isFirst = Terms.le(Vocabulary.phase(), Terms.integer(0));
         List<At> readings = new ArrayList<>(read.at());

@@ -7,6 +7,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.engine.parts.SequenceSide;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ToldResults;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -79,8 +82,18 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
                         functions,
                         claims,
                         redirected,
+                        names(machine.questions::asksForResult),
+                        names(machine.questions::asksForRound),
                         consensus.map(both -> both.get(0)),
                         consensus.map(both -> both.get(1))));
+    }
+
+    /** The names of the claims and terminations that must hold of told results, and whose code passes the test. */
+    private Set<String> names(Predicate<Object> test) {
+        return protocol.telling().claims().stream()
+                .filter(claim -> test.test(ToldResults.code(claim)))
+                .map(Spec.Claim::name)
+                .collect(Collectors.toSet());
     }
 
     private Optional<Datum> output(Var p, int round) {

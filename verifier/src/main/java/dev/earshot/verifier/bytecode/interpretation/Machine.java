@@ -39,6 +39,7 @@ public final class Machine {
     public final TraceRecorder recorder = new TraceRecorder();
 
     public final UnreadCounterFinder counters = new UnreadCounterFinder();
+    public final ClaimQuestions questions;
     public Reproducible reproducible;
     /** What is being read at the moment. */
     public Target target;
@@ -66,6 +67,7 @@ public final class Machine {
         this.meanings = meanings;
         this.model = model;
         this.refusals = refusals;
+        this.questions = new ClaimQuestions(model);
         this.reproducible = new Reproducible(files, refusals);
         this.constants = new Constants(this);
         model.constants = constants;
@@ -112,11 +114,16 @@ public final class Machine {
         }
         checkpoint.run();
         ClassFiles.initialise(code.owner());
-        outputClaimed |= target.kind == Target.Kind.CLAIM && isOutput(code);
+        boolean claimsOutput = target.kind == Target.Kind.CLAIM && isOutput(code);
+        outputClaimed |= claimsOutput;
         calls.enter(code, arguments);
         Val result;
         try {
-            result = new Activation(this, code, caller, path).run(onCall.apply(code, arguments), heap);
+            Activation activation = new Activation(this, code, caller, path);
+            List<Val> given = onCall.apply(code, arguments);
+            result = claimsOutput
+                    ? questions.ofOutput(arguments.get(0), () -> activation.run(given, heap))
+                    : activation.run(given, heap);
         } finally {
             calls.leave();
         }

@@ -93,6 +93,7 @@ final class ProcessMeanings {
         if (view.phase() == null) {
             throw call.refusal(call.name() + "() where there is no phase yet; use it from init on");
         }
+        call.machine().questions.noteRound(view);
         return isFixed(call, view)
                 ? Terms.integer(view.part().order().phase(view.part().round(view.round())))
                 : view.phase();
@@ -109,6 +110,7 @@ final class ProcessMeanings {
         if (view.phase() == null) {
             throw new Unreadable("round() where there is no round yet; use it from init on", "round");
         }
+        call.machine().questions.noteRound(view);
         int own = call.model().part(view).round(view.round());
         if (isFixed(call, view)) {
             return Terms.integer(own);

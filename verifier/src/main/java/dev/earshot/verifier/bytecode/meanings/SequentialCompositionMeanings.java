@@ -44,6 +44,7 @@ final class SequentialCompositionMeanings {
                 throw new Unreadable(
                         "handedOver() where there is no round yet; use it in output() or a claim", "handedOver");
             }
+            call.machine().questions.noteRound(second);
             return Val.bool(Literal.of(second.round() >= second.part().start()));
         });
         table.add(

@@ -25,6 +25,8 @@ import org.jspecify.annotations.NullMarked;
  *     references has not simplified them
  * @param redirected the claims again, where they read the result of each p at {@link #SOURCE source(p)}; none if results
  *     cannot be told
+ * @param askingForResult the names of the claims whose code calls {@code output()}, which a formula need not show
+ * @param askingForRound the names of those whose code asks for the round, other than through {@code output()}
  * @param agreement {@code Consensus.agreement()}, whether or not it is claimed; absent if outputs cannot be compared
  * @param irrevocability {@code Consensus.irrevocability()}, likewise
  */
@@ -35,6 +37,8 @@ public record OutputReading(
         Set<Function> functions,
         List<GuidedClaim> claims,
         List<GuidedClaim> redirected,
+        Set<String> askingForResult,
+        Set<String> askingForRound,
         Optional<GuidedClaim> agreement,
         Optional<GuidedClaim> irrevocability) {
     /** The process whose output is the result of p: p itself, or the one that has told it. */
@@ -46,6 +50,8 @@ public record OutputReading(
         functions = Set.copyOf(functions);
         claims = List.copyOf(claims);
         redirected = List.copyOf(redirected);
+        askingForResult = Set.copyOf(askingForResult);
+        askingForRound = Set.copyOf(askingForRound);
     }
 
     /** Whether the formula reads a result at its {@link #SOURCE source}. */
@@ -85,6 +91,8 @@ public record OutputReading(
                 functions,
                 claims.stream().map(claim -> claim.map(change)).toList(),
                 redirected.stream().map(claim -> claim.map(change)).toList(),
+                askingForResult,
+                askingForRound,
                 agreement.map(claim -> claim.map(change)),
                 irrevocability.map(claim -> claim.map(change)));
     }

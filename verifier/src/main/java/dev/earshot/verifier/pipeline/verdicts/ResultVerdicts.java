@@ -139,8 +139,8 @@ final class ResultVerdicts {
         List<? extends Claim<?>> required = telling.claims().stream()
                 .filter(claim -> provedOrGiven.contains(claim.name()) && !ConsensusClaims.justifiesTelling(claim))
                 .toList();
-        List<String> unproved = names(required, claim -> failsIfLate(claim) || !holdsIfTold(claim));
-        List<String> late = names(required, this::failsIfLate);
+        Map<String, String> late = laggingReads(required);
+        List<String> unproved = names(required, claim -> late.containsKey(claim.name()) || !holdsIfTold(claim));
         // of a DecidingProcess the probe finds no harm that a proof excludes, so it is only asked if one is missing
         boolean isExact =
                 DecidingProcess.class.isAssignableFrom(problem.protocol().type());
@@ -151,11 +151,11 @@ final class ResultVerdicts {
         List<String> restated = held.stream().filter(this::readsResults).toList();
         List<ClaimReport> claims = lockstep.claims().stream()
                 .map(claim -> unproved.contains(claim.name())
-                        ? withheld(claim, late.contains(claim.name()), unproved)
+                        ? withheld(claim, Optional.ofNullable(late.get(claim.name())), unproved)
                         : claim)
                 .toList();
         List<GuidedClaim> open = unproved.stream()
-                .filter(name -> !late.contains(name) && example(name).isEmpty())
+                .filter(name -> !late.containsKey(name) && example(name).isEmpty())
                 .flatMap(name -> proofs.map(it -> it.ifAllAreTold(name)).stream())
                 .toList();
         return (telling.isPossible() ? lockstep : ofComputedResults())
@@ -193,17 +193,14 @@ final class ResultVerdicts {
                 || proofs.filter(it -> it.holdsIfTold(claim.name(), isBroken)).isPresent();
     }
 
-    /**
-     * The proofs have all processes in the same round, but one that is told while it lags keeps the fields of an earlier
-     * round. An invariant or lemma that holds a result only against the fields of others is about that common round, for
-     * computed results too.
-     */
-    private boolean failsIfLate(Claim<?> claim) {
-        String name = claim.name();
-        boolean isGoal = goals(problem.protocol()).anyMatch(name::equals);
-        return !ToldResults.isUnaffected(claim)
-                && proofs.filter(it -> isGoal ? it.restsOnTellersRound(name) : it.restsOnToldProcessesFields(name))
-                        .isPresent();
+    /** By the name of a claim, what it reads beside a result that may be of an earlier round at a told process. */
+    private Map<String, String> laggingReads(List<? extends Claim<?>> claims) {
+        Set<String> goals = goals(problem.protocol()).collect(Collectors.toSet());
+        Map<String, String> reads = new HashMap<>();
+        for (String name : names(claims, claim -> !ToldResults.isUnaffected(claim))) {
+            proofs.flatMap(it -> it.laggingRead(name, goals.contains(name))).ifPresent(read -> reads.put(name, read));
+        }
+        return reads;
     }
 
     /** The goals that a told result may affect. A sequence has those of its parts as invariants and lemmas. */
@@ -223,7 +220,7 @@ final class ResultVerdicts {
     }
 
     /** @param all the claims that are withheld, so that one statement settles them */
-    private ClaimReport withheld(ClaimReport claim, boolean failsIfLate, List<String> all) {
+    private ClaimReport withheld(ClaimReport claim, Optional<String> laggingRead, List<String> all) {
         String example = example(claim.name());
         String statements = forbidding()
                 + "; or, if only computed results are meant, name the " + (all.size() == 1 ? "claim" : "claims")
@@ -231,9 +228,12 @@ final class ResultVerdicts {
         if (!example.isEmpty()) {
             return withheld(claim, example, statements);
         }
-        return failsIfLate
+        return laggingRead.isPresent()
                 ? withheld(
-                        claim, ": a process that is told while it lags has the fields of an earlier round", statements)
+                        claim,
+                        ": it reads " + laggingRead.get()
+                                + " beside a result, and a process that is told while it lags has the state of an earlier round",
+                        statements)
                 : withheld(
                         claim,
                         "",

@@ -357,8 +357,14 @@ class ResultVerdictsTest {
         assertThat(notes(verify(budget(claims)))).isEmpty();
     }
 
-    private static final List<String> LATE =
-            List.of("of one", "of all", "of the round", "of a step", "of an invariant", "of a termination");
+    private static final List<String> LATE = List.of(
+            "of one",
+            "of all",
+            "of the round",
+            "of a step",
+            "of an invariant",
+            "of a termination",
+            "none at the start");
 
     /** All of them hold of told results if all processes are in one round. */
     private static Protocol<Counter> counting(Specification<Counter> statement) {
@@ -388,7 +394,7 @@ class ResultVerdictsTest {
                         .isInstanceOfSatisfying(Verdict.Unknown.class, unknown -> {
                             assertThat(unknown.why())
                                     .endsWith(
-                                            ": a process that is told while it lags has the fields of an earlier round");
+                                            " a process that is told while it lags has the state of an earlier round");
                             assertThat(unknown.hint())
                                     .startsWith(
                                             "state spec.forbidTelling(); or, if only computed results are meant, name the claims in spec.allowTelling(")
@@ -438,7 +444,7 @@ class ResultVerdictsTest {
     void a_goal_of_a_part_stays_a_goal_in_its_sequence() {
         assertThat(open(verify(Protocol.of(LatePunctual::new, Spec::allowTelling))))
                 .extracting(ClaimReport::name)
-                .containsExactly("Punctual: not at once");
+                .containsExactlyInAnyOrder("Punctual: not at once", "Punctual: all or none");
     }
 
     @Test

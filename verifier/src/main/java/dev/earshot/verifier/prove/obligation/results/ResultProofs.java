@@ -1,8 +1,6 @@
 package dev.earshot.verifier.prove.obligation.results;
 
-import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
-import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Term;
@@ -11,29 +9,22 @@ import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.GuidedClaim.At;
 import dev.earshot.verifier.logic.transition.GuidedClaim.Kind;
-import dev.earshot.verifier.logic.transition.Layout;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tautology;
-import dev.earshot.verifier.logic.transition.Tense;
-import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.logic.transition.Vocabulary.FoundNames;
 import dev.earshot.verifier.prove.obligation.Premises;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,6 +48,7 @@ public final class ResultProofs {
     private final Premises premises;
     private final Corollaries corollaries;
     private final ToldView view;
+    private final LaggingReads lagging;
     private final Map<String, List<Obligation>> obligations = new HashMap<>();
     private final IdentityHashMap<Obligation, Boolean> alone = new IdentityHashMap<>();
 
@@ -72,6 +64,7 @@ public final class ResultProofs {
         this.premises = new Premises(system);
         this.corollaries = new Corollaries(system, output, isProved, solver);
         this.view = new ToldView(system, output);
+        this.lagging = new LaggingReads(system, output);
     }
 
     /** Whether the claim reads something that telling changes. */
@@ -120,41 +113,16 @@ public final class ResultProofs {
     }
 
     /**
-     * Whether the claim reads a result together with the round, or with a field that rounds change. The proof has those as in
-     * the teller's round, which a process that lags has not reached.
+     * What the claim reads beside a result, and {@linkplain LaggingReads must not}, in words.
+     *
+     * @param isGoal false for an invariant or a lemma
      */
-    public boolean restsOnTellersRound(String claim) {
-        Set<Function> changing = new HashSet<>(changingFields());
-        changing.add(Vocabulary.PHASE);
-        return toldFormulas(claim).anyMatch(formula -> !Collections.disjoint(Rewriting.functions(formula), changing));
-    }
-
-    /** Whether the claim reads the result of a process together with a field of that very process that rounds change. */
-    public boolean restsOnToldProcessesFields(String claim) {
-        Set<Function> sources = Set.of(OutputReading.SOURCE, Tense.AFTER.of(OutputReading.SOURCE));
-        Set<Function> changing = changingFields();
-        return toldFormulas(claim)
-                .anyMatch(formula -> !Collections.disjoint(
-                        OutputComparisons.owners(formula, sources), OutputComparisons.owners(formula, changing)));
-    }
-
-    private Stream<Term> toldFormulas(String claim) {
+    public Optional<String> laggingRead(String claim, boolean isGoal) {
+        BooleanSupplier isKeptInAnyState =
+                () -> obligations(claim).stream().allMatch(it -> followsAlone(it) || solver.proves(alone(it)));
         return named(output.redirected(), claim)
-                .flatMap(it -> it.at().stream())
-                .map(At::formula)
-                .filter(OutputReading::isRedirected);
-    }
-
-    /** The functions that some round changes, before and after a round. A told result does not show through them. */
-    private Set<Function> changingFields() {
-        return system.rounds().stream()
-                .flatMap(round -> round.updates().stream())
-                .filter(update ->
-                        !update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments()))))
-                .map(Layout.Update::function)
-                .filter(function -> !output.functions().contains(function))
-                .flatMap(function -> Stream.of(function, Tense.AFTER.of(function)))
-                .collect(Collectors.toSet());
+                .flatMap(it -> lagging.first(it, isGoal, isKeptInAnyState).stream())
+                .findFirst();
     }
 
     /** Whether the proved claims imply that no round changes an output. */
@@ -262,7 +230,7 @@ public final class ResultProofs {
         }
     }
 
-    private static Term sideConditions(At at) {
+    static Term sideConditions(At at) {
         return Terms.and(at.defined().stream()
                 .filter(each -> each.kind() != Definedness.Kind.ENUMERATED)
                 .map(Definedness::closed)
@@ -284,11 +252,13 @@ public final class ResultProofs {
 
     /** Whether the claim implies its own restatement, as most do. */
     private boolean followsAlone(Obligation it) {
-        return alone.computeIfAbsent(it, any -> {
-            List<Labelled> few = new ArrayList<>(premises.constants());
-            few.add(own(it));
-            return solver.provesAtOnce(new Sequent(name(it), few, new Labelled(name(it), it.goal())));
-        });
+        return alone.computeIfAbsent(it, any -> solver.provesAtOnce(alone(it)));
+    }
+
+    private Sequent alone(Obligation it) {
+        List<Labelled> few = new ArrayList<>(premises.constants());
+        few.add(own(it));
+        return new Sequent(name(it), few, new Labelled(name(it), it.goal()));
     }
 
     /** The other claims may use all that is proved, and these lemmas. */
