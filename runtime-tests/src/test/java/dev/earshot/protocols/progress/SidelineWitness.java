@@ -82,12 +82,15 @@ public enum SidelineWitness {
             return group(rules, "LastVoting", 3, P0, lines).load(20, 200).latency(190, 198) < 0.02;
         }
     },
-    /** As soon as p1 is suspected, p0 coordinates again. Passing through its phase would cost a further round trip. */
+    /**
+     * As soon as p1 is suspected, p0 coordinates again. Passing through its phase would cost a further round trip. The
+     * others suspect p1 at about 7.6 s, when the report of the distant p0 arrives.
+     */
     NEEDED_AGAIN {
         @Override
         boolean passesUnder(String rules) {
             SickGroup<?> group = group(rules, "Paxos", 4, P0, "delay: 2ms + p0 <-> all 300ms", "crash: p1@6s");
-            return group.load(20, 12).latency(7.4, 8) < 0.35;
+            return group.load(20, 12).latency(7.7, 8.3) < 0.35;
         }
     },
     /** p4 does not know the rule, so the group runs as without it. */
