@@ -24,7 +24,6 @@
     <disruptor.version>4.0.0</disruptor.version>
     <ecj.version>3.39.0</ecj.version>
     <fastcsv.version>4.4.1</fastcsv.version>
-    <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jedis.version>8.0.2</jedis.version>
@@ -67,7 +66,6 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exporter-httpserver</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
-      <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>${juniversalchardet.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-inference</artifactId><version>${commons-statistics.version}</version></dependency>

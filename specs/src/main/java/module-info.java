@@ -7,7 +7,6 @@
 @SuppressWarnings({"module", "exports"})
 open module dev.earshot.specs {
     requires com.fasterxml.jackson.core;
-    requires com.github.albfernandez.juniversalchardet;
     requires java.logging;
     requires jdk.unsupported;
     requires static ch.qos.logback.classic;

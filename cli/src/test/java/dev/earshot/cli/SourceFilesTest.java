@@ -196,7 +196,7 @@ class SourceFilesTest {
 
     @Tag("medium")
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "windows-1252, false"})
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void a_file_from_windows_is_read(String charset, boolean hasMark) throws IOException {
         String source = (hasMark ? "\uFEFF" : "") + "/* package a; */ // é\n" + text("Still", "'é' - 232");
         Files.writeString(folder.resolve("Still (1).JAVA"), source.replace("\n", "\r\n"), Charset.forName(charset));

@@ -47,7 +47,7 @@ class TypedValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16", "windows-1252"})
+    @ValueSource(strings = {"UTF-16", "UTF-8"})
     void an_experiment_file_is_read_in_the_encodings_of_windows(String charset) throws IOException {
         Path file = Files.writeString(folder.resolve("x.yaml"), "question: Köln?\r\n", Charset.forName(charset));
 

@@ -42,7 +42,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_file_format_knows_jackson = classes()
             .that()
-            .resideOutsideOfPackages("dev.earshot.specs.itf", "dev.earshot.specs.engine.encoding")
+            .resideOutsideOfPackage("dev.earshot.specs.itf")
             .and()
             .haveNameNotMatching(".*\\.(LogbackGate|Log4jGate|Slf4jProvider)")
             .should()
@@ -55,14 +55,6 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.earshot.specs..", "java..", "org.jspecify..", "com.fasterxml.jackson.core.."));
-
-    @ArchTest
-    static final ArchRule the_decoding_of_text_knows_only_its_detector = classes()
-            .that()
-            .resideInAPackage("dev.earshot.specs.engine.encoding")
-            .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(
-                    "dev.earshot.specs..", "java..", "org.jspecify..", "org.mozilla.universalchardet"));
 
     @ArchTest
     static final ArchRule the_gate_of_logback_knows_nothing_else_foreign = classes()

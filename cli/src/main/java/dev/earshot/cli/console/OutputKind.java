@@ -67,13 +67,7 @@ public enum OutputKind {
     private boolean hasMark(Path place, long offset) throws IOException {
         try (InputStream in = Files.newInputStream(place)) {
             in.skipNBytes(offset);
-            byte[] bytes = in.readNBytes(WINDOW);
-            int end = bytes.length;
-            // half a character at the end would make it another encoding
-            while (bytes.length == WINDOW && end > 0 && bytes[end - 1] < 0) {
-                end--;
-            }
-            return mark.matcher(EncodedText.decode(Arrays.copyOf(bytes, end))).find();
+            return mark.matcher(EncodedText.legible(in.readNBytes(WINDOW))).find();
         }
     }
 

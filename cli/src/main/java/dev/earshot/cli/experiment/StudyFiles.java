@@ -61,7 +61,7 @@ final class StudyFiles {
         }
         try {
             if (Files.isRegularFile(place(HASHES))) {
-                LINE.matcher(EncodedText.decode(Files.readAllBytes(place(HASHES))))
+                LINE.matcher(EncodedText.legible(Files.readAllBytes(place(HASHES))))
                         .results()
                         .forEach(line -> hashes.put(line.group(2), line.group(1)));
                 saveEdited();

@@ -56,7 +56,7 @@ final class ServicePassword {
 
     private static String read(Path file) {
         try {
-            return TextFile.readWestern(file, MOST_BYTES);
+            return TextFile.read(file, MOST_BYTES);
         } catch (IllegalArgumentException e) {
             throw new InputException("the password cannot be read: " + e.getMessage(), e);
         }

@@ -34,7 +34,6 @@ class DependenciesTest {
                         "asm-tree",
                         "jackson-core",
                         "jspecify",
-                        "juniversalchardet",
                         "picocli",
                         "turnkey-support",
                         "z3-turnkey");

@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,11 +15,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 
 /**
- * A user's text file, within limits. {@link EncodedText} finds its encoding. A
- * pipe or a device is read once, and must end within a second.
+ * A user's text file, within limits. It is in UTF-8, or in UTF-16 with a byte order mark. A pipe or a device is read
+ * once, and must end within a second.
  *
  * <p>Every method throws {@link IllegalArgumentException}, with a message that names the file, if the file is missing,
  * is not text, or is past a limit.
@@ -34,49 +34,46 @@ public final class TextFile {
      */
     public record Limits(long bytes, long lines, int lineLength) {}
 
-    /** The cause of the error for a file with zero bytes, such as one in UTF-16 without a byte order mark. */
+    /** The cause of the error for a file that is no text, or is in another encoding. */
     public static final class NotTextException extends IOException {
         private static final long serialVersionUID = 1L;
     }
 
+    /** Bytes that can be read more than once. */
+    private interface Source {
+        InputStream open() throws IOException;
+    }
+
     private final String name;
-    private final EncodedText text;
+    private final Source bytes;
     private long lines;
 
-    private TextFile(String name, EncodedText text) {
+    private TextFile(String name, Source bytes) {
         this.name = name;
-        this.text = text;
+        this.bytes = bytes;
     }
 
     /** The whole text of a file of at most this many bytes, without a byte order mark. */
     public static String read(Path file, int maxBytes) {
-        return read(file, maxBytes, UnaryOperator.identity());
-    }
-
-    /** The same in Unicode or Windows-1252, for a file whose paths and secrets must not depend on a guess. */
-    public static String readWestern(Path file, int maxBytes) {
-        return read(file, maxBytes, EncodedText::inWesternCodePage);
-    }
-
-    private static String read(Path file, int maxBytes, UnaryOperator<EncodedText> encoding) {
-        try {
-            return encoding.apply(open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes)).text)
-                    .whole();
+        try (Reader reader = open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes)).reader()) {
+            StringWriter all = new StringWriter();
+            reader.transferTo(all);
+            return all.toString();
         } catch (IOException e) {
             throw unreadable(file.toString(), e);
         }
     }
 
     /**
-     * Finds the encoding and checks the limits, without keeping a regular file in memory.
+     * Checks the encoding and the limits, without keeping a regular file in memory.
      *
      * @param name what the file is called in messages
      */
     public static TextFile open(Path file, String name, Limits limits) {
         try {
-            EncodedText.Source bytes = bytes(file, name, limits.bytes());
+            Source bytes = bytes(file, name, limits.bytes());
             refuseArchive(bytes, name);
-            TextFile text = new TextFile(name, EncodedText.of(bytes));
+            TextFile text = new TextFile(name, bytes);
             text.scan(limits);
             return text;
         } catch (IOException e) {
@@ -96,7 +93,7 @@ public final class TextFile {
 
     /** The text from its start, without a byte order mark. The caller closes it. */
     public Reader reader() throws IOException {
-        return text.reader();
+        return EncodedText.reader(bytes.open());
     }
 
     /** The error for a file that could not be read. */
@@ -107,7 +104,7 @@ public final class TextFile {
         return new IllegalArgumentException("'" + name + "' cannot be read: " + why, cause);
     }
 
-    private static EncodedText.Source bytes(Path file, String name, long maxBytes) throws IOException {
+    private static Source bytes(Path file, String name, long maxBytes) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isDirectory()) {
             throw new IllegalArgumentException("'" + name + "' is a folder; name a file");
@@ -151,7 +148,7 @@ public final class TextFile {
         }
     }
 
-    private static void refuseArchive(EncodedText.Source bytes, String name) throws IOException {
+    private static void refuseArchive(Source bytes, String name) throws IOException {
         int[] head = new int[3];
         try (InputStream in = bytes.open()) {
             for (int i = 0; i < head.length; i++) {
@@ -181,6 +178,9 @@ public final class TextFile {
                                 "'" + name + "' is not a text file: line " + (count + 1)
                                         + " has a zero byte; if it is UTF-16 without a byte order mark, save it as UTF-8",
                                 new NotTextException());
+                    } else if (c == EncodedText.MALFORMED) {
+                        throw new IllegalArgumentException(
+                                "'" + name + "' cannot be read: " + EncodedText.refusal(count + 1), new NotTextException());
                     } else if (c == '\r' || c == '\n') {
                         long at = position + i;
                         checkLine(count, at - lineStart, limits);

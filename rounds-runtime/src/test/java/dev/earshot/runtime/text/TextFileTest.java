@@ -1,5 +1,7 @@
 package dev.earshot.runtime.text;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import dev.earshot.specs.engine.encoding.EncodedText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -22,12 +24,25 @@ class TextFileTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "windows-1252,false"})
+    @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true"})
     void every_encoding_gives_the_same_text(String charset, boolean marked) throws IOException {
         String text = "São Paulo – 12 µs\r\n5 €\n";
         Path file = Files.writeString(folder.resolve("a"), (marked ? "\uFEFF" : "") + text, Charset.forName(charset));
 
         assertThat(TextFile.read(file, 100)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252,größe", "windows-1251,время", "Shift_JIS,遅延", "IBM850,µs"})
+    void a_code_page_is_refused_with_its_line(String charset, String word) throws IOException {
+        byte[] bytes = ("7\r\n".repeat(9000) + word + "\n8").getBytes(charset);
+        Path file = Files.write(folder.resolve("a"), bytes);
+        String why = "line 9001 is not in UTF-8; save the file as UTF-8, which a spreadsheet calls \"CSV UTF-8\"";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> TextFile.read(file, 100_000))
+                .withMessage("'" + file + "' cannot be read: " + why);
+        assertThatIOException().isThrownBy(() -> EncodedText.decode(bytes)).withMessage(why);
     }
 
     @Test

@@ -75,7 +75,7 @@ final class HoconReader implements ConfigIncluder, ConfigIncluderFile, ConfigInc
                 }
             }
             bytes += Files.size(file);
-            text = TextFile.readWestern(file, MAX_BYTES);
+            text = TextFile.read(file, MAX_BYTES);
         } catch (IOException e) {
             throw new RefusedException(TextFile.unreadable(file.toString(), e).getMessage());
         } catch (IllegalArgumentException e) {

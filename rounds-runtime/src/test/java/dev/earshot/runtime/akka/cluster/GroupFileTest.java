@@ -130,7 +130,7 @@ class GroupFileTest {
         assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names have ASCII only");
         write("K\uFFFDln/p0/journal", "promises");
         Path file = Files.writeString(
-                folder.resolve("group.conf"), GROUP + "journal = Köln", Charset.forName("windows-1252"));
+                folder.resolve("group.conf"), GROUP + "journal = Köln");
 
         assertThat(GroupConfig.read(file, warnings::add).journal()).contains(folder.resolve("K\uFFFDln"));
         assertThat(warnings).hasSize(1);
@@ -174,10 +174,10 @@ class GroupFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void files_and_their_includes_are_read_as_editors_save_them(String encoding) throws IOException {
         Charset charset = Charset.forName(encoding);
-        String mark = encoding.startsWith("UTF") ? "\uFEFF" : "";
+        String mark = "\uFEFF";
         Files.writeString(folder.resolve("more.conf"), mark + "tls { store = s, password = \"Köln€\" }\r\n", charset);
         Path file = Files.writeString(folder.resolve("group.conf"), mark + GROUP + "include \"more\"", charset);
 
@@ -244,8 +244,7 @@ class GroupFileTest {
     void a_code_page_is_not_guessed_since_it_could_select_another_journal() throws IOException {
         Files.write(folder.resolve("site.conf"), "tls { store = s, password = \"Größe\" }".getBytes("windows-1252"));
 
-        assertThat(read("include \"site.conf\"").keys().orElseThrow().password())
-                .isEqualTo("Größe");
+        refused("include \"site.conf\"", "line 1 is not in UTF-8");
     }
 
     @Test

@@ -1,69 +1,65 @@
 package dev.earshot.specs.engine.encoding;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import org.mozilla.universalchardet.UnicodeBOMInputStream;
-import org.mozilla.universalchardet.UniversalDetector;
+import java.util.HexFormat;
 
-/** Bytes with their encoding: UTF-8 if they are valid in it, and otherwise the one that juniversalchardet finds. */
+/** Reads bytes as UTF-8, or as UTF-16 if they begin with its byte order mark. No other encoding is guessed. */
 public final class EncodedText {
-    /** Bytes that can be read more than once. */
-    public interface Source {
-        /** The bytes from their start. The caller closes the stream. */
-        InputStream open() throws IOException;
-    }
+    /** What a {@link #reader} gives for bytes that are no character. Unicode keeps it free for such uses. */
+    public static final char MALFORMED = '\uFFFF';
 
-    private static final String WESTERN = "windows-1252";
+    private EncodedText() {}
 
-    private final Source bytes;
-    private final Charset charset;
-
-    private EncodedText(Source bytes, Charset charset) {
-        this.bytes = bytes;
-        this.charset = charset;
-    }
-
-    /** Finds the encoding, and keeps none of the bytes in memory. */
-    public static EncodedText of(Source bytes) throws IOException {
-        // the detector takes UTF-8 whose only special character is § or ö for Thai, so it sees no valid UTF-8
-        try (Reader strict = new InputStreamReader(bytes.open(), StandardCharsets.UTF_8.newDecoder())) {
-            strict.transferTo(Writer.nullWriter());
-            return new EncodedText(bytes, StandardCharsets.UTF_8);
-        } catch (CharacterCodingException e) {
-            try (InputStream in = bytes.open()) {
-                String name = UniversalDetector.detectCharset(in);
-                return new EncodedText(
-                        bytes, Charset.forName(name != null && Charset.isSupported(name) ? name : WESTERN));
-            }
+    /** The text without its byte order mark. The caller closes the reader, and refuses {@link #MALFORMED}. */
+    public static Reader reader(InputStream bytes) throws IOException {
+        InputStream in = new BufferedInputStream(bytes);
+        in.mark(3);
+        String head = HexFormat.of().formatHex(in.readNBytes(3));
+        if (!head.equals("efbbbf")) {
+            in.reset();
         }
+        Charset charset =
+                head.startsWith("feff") || head.startsWith("fffe") ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        return new InputStreamReader(
+                in,
+                charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith(String.valueOf(MALFORMED)));
     }
 
-    /** For a format that is defined in Unicode or Windows-1252, whatever other code page the bytes resemble. */
-    public EncodedText inWesternCodePage() {
-        return charset.name().startsWith("UTF-") ? this : new EncodedText(bytes, Charset.forName(WESTERN));
-    }
-
-    /** The whole text of these bytes, without a byte order mark. */
+    /**
+     * The whole text.
+     *
+     * @throws IOException if the bytes are in another encoding; the message names the line
+     */
     public static String decode(byte[] bytes) throws IOException {
-        return of(() -> new ByteArrayInputStream(bytes)).whole();
+        String text = whole(bytes);
+        int malformed = text.indexOf(MALFORMED);
+        if (malformed >= 0) {
+            throw new IOException(refusal(text.substring(0, malformed + 1).lines().count()));
+        }
+        return text;
     }
 
-    /** The text from its start, without a byte order mark. The caller closes the reader. */
-    public Reader reader() throws IOException {
-        return new InputStreamReader(new UnicodeBOMInputStream(bytes.open()), charset);
+    /** The text with U+FFFD for bytes that are no character. It is for searching and quoting, and never for values. */
+    public static String legible(byte[] bytes) throws IOException {
+        return whole(bytes).replace(MALFORMED, '\uFFFD');
     }
 
-    /** The whole text, without a byte order mark. */
-    public String whole() throws IOException {
-        try (Reader reader = reader()) {
+    /** What to say about malformed bytes in this line, counted from 1. */
+    public static String refusal(long line) {
+        return "line " + line + " is not in UTF-8; save the file as UTF-8, which a spreadsheet calls \"CSV UTF-8\"";
+    }
+
+    private static String whole(byte[] bytes) throws IOException {
+        try (Reader reader = reader(new ByteArrayInputStream(bytes))) {
             StringWriter all = new StringWriter();
             reader.transferTo(all);
             return all.toString();

@@ -64,7 +64,7 @@ public final class SourceLines {
         return files.computeIfAbsent(file, path -> {
             try {
                 return Files.isRegularFile(path)
-                        ? EncodedText.decode(Files.readAllBytes(path)).lines().toList()
+                        ? EncodedText.legible(Files.readAllBytes(path)).lines().toList()
                         : List.of();
             } catch (IOException e) {
                 return List.of();

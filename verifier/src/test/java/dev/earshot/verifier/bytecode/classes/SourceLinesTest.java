@@ -20,6 +20,6 @@ class SourceLinesTest {
                 root.resolve("Vote.java"), "class Vote {\r\n  int x; // Zürich\r\n}", Charset.forName(charset));
 
         assertThat(new SourceLines(List.of(root)).line(SourceLinesTest.class, new CodePlace("Vote.java", 2, "")))
-                .contains("  int x; // Zürich");
+                .contains(charset.startsWith("UTF") ? "  int x; // Zürich" : "  int x; // Z\uFFFDrich");
     }
 }
