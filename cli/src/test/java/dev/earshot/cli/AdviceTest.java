@@ -218,7 +218,7 @@ class AdviceTest {
                 "later-delay; 2s; change-at=uniform(0ms,2s) --set timeout=10s"
             })
     void a_rare_stall_needs_no_loss(String key, String value, String setting) throws IOException {
-        StringBuilder links = new StringBuilder("from,to,latency_ms\n");
+        StringBuilder links = new StringBuilder("from,to,one_way_ms\n");
         for (String link : List.of("a,b,", "a,c,", "b,c,")) {
             links.append((link + "4\n" + link + "6\n").repeat(200)).append(link + "9000\n");
         }

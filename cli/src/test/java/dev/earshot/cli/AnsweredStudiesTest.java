@@ -69,7 +69,7 @@ class AnsweredStudiesTest {
 
     @Test
     void a_study_that_may_not_reach_the_end_of_its_trace_is_refused() throws IOException {
-        Files.writeString(folder.resolve("t.csv"), "delay_ms\n5\n5\n90\n90\n");
+        Files.writeString(folder.resolve("t.csv"), "one_way_ms\n5\n5\n90\n90\n");
         Study study = plain().with("delay=trace(t.csv, ms, every 1s)");
 
         assertThat(study.with("instances=20").run("--out", "e").err()).contains("t.csv changes until 2s");

@@ -20,7 +20,7 @@ class LatencyDataTest {
     void a_simulation_says_what_it_read_and_uses_it() throws IOException {
         Files.writeString(folder.resolve("m.csv"), ";0;1;2\n0;0;2,5;2,5\n1;2,5;0;2,5\n2;2,5;2,5;0\n");
 
-        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "matrix(m.csv, ms)");
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "matrix(m.csv, ms, one way)");
 
         assertThat(ran.err()).isEqualTo("read m.csv: 3 × 3, one way, 2.5 ms; options: ms, one way\n");
         assertThat(ran.out()).contains("after 2 rounds, at 5.000 ms");
@@ -48,14 +48,15 @@ class LatencyDataTest {
         Files.writeString(folder.resolve("d.csv"), "latency_ms,density\n2,0.7\n4,0.29\n8,0.01\n");
         String options = "; options: ms, one way, column latency_ms, weights density";
 
-        Ran doubted = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv)");
-        Ran simulated =
-                Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv, weights density)");
+        Ran doubted =
+                Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv, one way, column 1)");
+        Ran simulated = Ran.in(
+                folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv, one way, weights density)");
         Ran studied = Ran.in(
                 folder,
                 "experiment",
                 "--set=protocol=OneThirdRule",
-                "--set=delay=measured(d.csv, weights density)",
+                "--set=delay=measured(d.csv, one way, weights density)",
                 "--set=repetitions=1",
                 "--out=o");
 
@@ -75,7 +76,7 @@ class LatencyDataTest {
             6ms                                              :: trace(t.csv, time time_ms) :: 13.000
             """)
     void a_trace_follows_the_clock_of_the_run(String delay, String later, String decided) throws IOException {
-        Files.writeString(folder.resolve("t.csv"), "time_ms,delay_ms\n0,5\n4,7\n100,2\n");
+        Files.writeString(folder.resolve("t.csv"), "time_ms,one_way_ms\n0,5\n4,7\n100,2\n");
 
         Ran ran = Ran.in(
                 folder,
@@ -93,9 +94,33 @@ class LatencyDataTest {
     void a_run_that_stalls_under_a_trace_is_reported() throws IOException {
         Files.writeString(folder.resolve("t.csv"), "900\n800\n");
 
-        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--delay=trace(t.csv, s, every 1s)");
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--delay=trace(t.csv, s, one way, every 1s)");
 
         assertThat(ran.exit()).as(ran.err()).isEqualTo(2);
+    }
+
+    @Test
+    void lost_probes_are_refused_until_the_study_loses_messages() throws IOException {
+        Files.writeString(folder.resolve("d.txt"), "h : 4.00 - 8.00 6.00 5.00\n");
+
+        Ran lossless = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--delay=measured(d.txt)");
+        Ran lossy = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--delay=measured(d.txt)", "--loss=0.1056");
+
+        assertThat(lossless.exit()).isEqualTo(3);
+        assertThat(lossless.err())
+                .isEqualTo(
+                        "error: --delay: d.txt can mean two things: 20.0 % of its probes were lost, which no delay can"
+                                + " show; set 'loss' to 0.1056 to lose as many, or add the option 'lost ignored'\n");
+        assertThat(lossy.exit()).as(lossy.err()).isZero();
+    }
+
+    @Test
+    void the_times_of_syncs_need_no_direction() throws IOException {
+        Files.writeString(folder.resolve("d.txt"), "2\n");
+
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n=3", "--journal=measured(d.txt, ms)");
+
+        assertThat(ran.exit()).as(ran.err()).isZero();
     }
 
     @Test

@@ -80,7 +80,7 @@ class LogExperimentTest {
 
     @Test
     void a_seed_gives_the_same_table_and_a_delay_file_is_read() throws IOException {
-        Files.writeString(folder.resolve("delays.txt"), "2\n1\n9\n");
+        Files.writeString(folder.resolve("delays.txt"), "one way\n2\n1\n9\n");
         String arguments = "--delay measured(delays.txt,ms) --loss 0.01 --duration 100ms --runs 6 --seed ";
 
         Ran ran = experiment(arguments + 1);

@@ -133,11 +133,11 @@ class MergeRefusalTest {
 
     @Test
     void a_delay_file_that_changed_is_noticed() throws IOException {
-        Files.writeString(folder.resolve("d.txt"), "2\n1\n3\n");
+        Files.writeString(folder.resolve("d.txt"), "one way\n2\n1\n3\n");
         shards(folder, STUDY + " --delay measured(d.txt,ms) --out p", 1);
         assertThat(ran(folder, "merge p").exit()).isZero();
 
-        Files.writeString(folder.resolve("d.txt"), "2\n1\n4\n");
+        Files.writeString(folder.resolve("d.txt"), "one way\n2\n1\n4\n");
 
         assertThat(ran(folder, "merge p").err()).contains("was made with content of delays and timeouts ");
     }

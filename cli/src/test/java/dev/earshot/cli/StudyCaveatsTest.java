@@ -107,11 +107,11 @@ class StudyCaveatsTest {
         Study study = lastVoting().with("instances=9", "repetitions=4");
         String note = "so they say no more than one run";
 
-        assertThat(study.with("delay=trace(t.csv, ms, every 50ms, start first)")
+        assertThat(study.with("delay=trace(t.csv, ms, one way, every 50ms, start first)")
                         .run("--out", "same")
                         .out())
                 .contains(note);
-        assertThat(study.with("delay=trace(t.csv, ms, every 50ms, start random)")
+        assertThat(study.with("delay=trace(t.csv, ms, one way, every 50ms, start random)")
                         .run("--out", "drawn")
                         .out())
                 .doesNotContain(note);
@@ -156,7 +156,7 @@ class StudyCaveatsTest {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(3000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "warm-up=20", "instances=30", "limit=30s", "repetitions=20", "rules=plain")
-                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),20ms");
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, start random),20ms");
 
         assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=20ms; worse");
     }
@@ -166,7 +166,7 @@ class StudyCaveatsTest {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(6000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
-                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, start random),30ms");
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, start random),30ms");
 
         assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=30ms; worse");
     }

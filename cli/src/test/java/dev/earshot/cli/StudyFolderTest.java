@@ -36,7 +36,7 @@ class StudyFolderTest {
                 question: What's it cost, $(really)?
                 protocol: LastVoting
                 sources: [Growing.java]
-                delay: measured(delays.csv, ms)
+                delay: measured(delays.csv, ms, one way)
                 loss: 0.1
                 timeout: 1s + p0 class:Growing + p2 500ms
                 instances: 3
@@ -173,7 +173,7 @@ class StudyFolderTest {
         study();
         Path copy = work.resolve("e/repeat/my studies/delays.csv").toAbsolutePath();
 
-        Ran ran = study("--set", "delay=measured(" + copy + ", ms)", "--replace");
+        Ran ran = study("--set", "delay=measured(" + copy + ", ms, one way)", "--replace");
 
         assertThat(ran.exit()).as(ran.both()).isZero();
         assertThat(copy).exists();
@@ -222,7 +222,7 @@ class StudyFolderTest {
         assertThat(study("--set", "warm-up=0,2").out())
                 .contains(" instances=32 ")
                 .doesNotContain("0.8.0");
-        assertThat(study("--set", "warm-up=0,2", "--set", "delay=measured(delays.csv, ms),measured(mix.csv, ms)")
+        assertThat(study("--set", "warm-up=0,2", "--set", "delay=measured(delays.csv, ms, one way),measured(mix.csv, ms)")
                         .err())
                 .contains("mixes the metrics");
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,20 +88,38 @@ class StudyMixUpsTest {
         Files.writeString(folder.resolve("link.csv"), "4\n");
         Files.writeString(folder.resolve("Grow.java"), GROW + "// another\n");
 
-        assertThat(study("delay: measured(link.csv, ms)").err()).contains("'link.csv' may be", "which differ");
+        assertThat(study("delay: measured(link.csv, ms, one way)").err()).contains("'link.csv' may be", "which differ");
         assertThat(study("sources: Grow.java").err()).contains("'Grow.java' may be", "which differ");
 
         Files.writeString(folder.resolve("link.csv"), "200\n");
-        assertThat(study("delay: measured(link.csv, ms)").exit()).isZero();
+        assertThat(study("delay: measured(link.csv, ms, one way)").exit()).isZero();
     }
 
     @Test
     void a_stored_study_opens_although_its_delay_file_is_no_longer_read() throws IOException {
         Files.writeString(folder.resolve("study/link.csv"), "4\n");
-        assertThat(study("delay: measured(link.csv, ms)").exit()).isZero();
+        assertThat(study("delay: measured(link.csv, ms, one way)").exit()).isZero();
         Files.writeString(folder.resolve("study/link.csv"), "4\n", StandardCharsets.UTF_16LE);
 
-        assertThat(study("delay: measured(link.csv, ms)").exit()).isZero();
+        assertThat(study("delay: measured(link.csv, ms, one way)").exit()).isZero();
+    }
+
+    @Test
+    void a_stored_study_opens_although_its_delay_file_and_the_copy_are_in_a_code_page() throws IOException {
+        Files.writeString(folder.resolve("study/link.csv"), "größe\n4\n");
+        Ran made = study("delay: measured(link.csv, ms, one way)");
+        try (Stream<Path> files = Files.walk(folder)) {
+            List<Path> both = files.filter(it -> it.endsWith("link.csv")).toList();
+            assertThat(both).as(made.err()).hasSize(2);
+            for (Path file : both) {
+                Files.writeString(file, "größe\n4\n", StandardCharsets.ISO_8859_1);
+            }
+        }
+
+        Ran opened = study("delay: measured(link.csv, ms, one way)");
+
+        assertThat(opened.exit()).as(opened.err()).isZero();
+        assertThat(opened.out()).contains("RESULT runs=");
     }
 
     @Test

@@ -47,8 +47,21 @@ final class DelayFiles {
         this.directories = directories;
     }
 
-    /** The delays among n that {@code measured(…)} or {@code matrix(…)} stands for. */
-    synchronized DelayFile.Reading reading(String text, int n) {
+    /**
+     * The delays among n that {@code measured(…)} or {@code matrix(…)} stands for.
+     *
+     * @param isLossy whether the setting loses messages, and so accounts for lost probes
+     */
+    Links links(String text, int n, boolean isLossy) {
+        DelayFile.Reading reading = reading(text, n);
+        if (!isLossy && reading.lostProbes().isPresent()) {
+            throw new BadFileException(
+                    new IllegalArgumentException(reading.lostProbes().get()));
+        }
+        return reading.links();
+    }
+
+    private synchronized DelayFile.Reading reading(String text, int n) {
         try {
             return readings.computeIfAbsent(
                     new Group(text, n), group -> contents(text).readings().apply(n));

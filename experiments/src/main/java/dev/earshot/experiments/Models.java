@@ -111,12 +111,12 @@ public final class Models {
         return directories;
     }
 
-    /** How long messages take among n. */
-    Links links(String text, int n) {
-        return LinkNotation.delays(text, n, model -> everywhere(model, n));
+    /** How long messages take among n. A file with lost probes needs a setting that is lossy, or an option. */
+    Links links(String text, int n, boolean isLossy) {
+        return LinkNotation.delays(text, n, model -> everywhere(model, n, isLossy));
     }
 
-    private Links everywhere(String text, int n) {
+    private Links everywhere(String text, int n, boolean isLossy) {
         if (text.equals("none")) {
             return Links.NONE;
         } else if (text.equals("lan")) {
@@ -124,7 +124,7 @@ public final class Models {
         } else if (text.equals("regions")) {
             return Links.threeRegions();
         } else if (DelayFile.isNamedBy(text)) {
-            Links links = files.reading(text, n).links();
+            Links links = files.links(text, n, isLossy);
             loaded.accept(files.loaded(text, n));
             return links;
         } else if (UserClass.isNamedBy(text)) {
@@ -145,7 +145,7 @@ public final class Models {
             throw new IllegalArgumentException(
                     "'" + text + "' describes a network; expected the time of a sync, such as 2ms");
         }
-        return Optional.of(links(text, n).between(0, 0));
+        return Optional.of(links(DelayFile.withoutDirection(text), n, true).between(0, 0));
     }
 
     /** The same classes and folder, with no file read yet. */

@@ -346,7 +346,8 @@ public record Parameters(
         }
 
         private Network network(int n, Key delayKey, Key lossKey) {
-            Links links = read(delayKey, text -> models.links(text, n));
+            boolean isLossy = !texts.get(lossKey).equals(Key.LOSS.byDefault());
+            Links links = read(delayKey, text -> models.links(text, n, isLossy));
             Network lossy =
                     read(lossKey, text -> LinkNotation.losses(text, n, links == null ? Links.NONE : links, models));
             Double duplication = read(Key.DUPLICATION, FaultNotation::probability);

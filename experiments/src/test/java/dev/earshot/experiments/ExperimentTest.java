@@ -122,7 +122,7 @@ class ExperimentTest {
 
         Experiment experiment = Toys.read("""
                 protocol: ToyLastVoting
-                delay: ["measured(%s, us, one way, metric all)", "matrix(%s, ms)", "matrix(%s, ms, sigma 0.2)"]
+                delay: ["measured(%s, us, one way, metric all)", "matrix(%s, ms, one way)", "matrix(%s, ms, one way, sigma 0.2)"]
                 """.formatted(measured, links, links));
 
         var drawn = experiment.settings().get(0).parameters().network().links().between(0, 1);

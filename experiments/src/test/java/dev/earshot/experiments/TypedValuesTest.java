@@ -42,7 +42,7 @@ class TypedValuesTest {
     void the_name_of_a_file_keeps_its_spelling() throws IOException {
         Path file = Files.writeString(folder.resolve("10% at 5 ms, May.csv"), "7\n");
 
-        assertThat(first("delay: measured(\"" + file + "\", ms)").filesRead())
+        assertThat(first("delay: measured(\"" + file + "\", ms, one way)").filesRead())
                 .containsExactly(file + ": 1 delay, one way, 7 ms; options: ms, one way");
     }
 

@@ -198,6 +198,10 @@ class FrozenStudiesTest {
         Path older = FrozenRelease.TENTH.copy("studies/own/begun/repeat", Files.createDirectory(folder.resolve("a")));
         Path newer = FrozenRelease.ELEVENTH.copy("studies/own/begun/repeat", folder);
 
+        for (Path copy : List.of(older, newer)) {
+            Files.writeString(copy.resolve("delays.csv"), "one way\n" + Files.readString(copy.resolve("delays.csv")));
+        }
+
         // the commands of their scripts
         CommandResult first = CommandResult.in(older, "experiment", "experiment.yaml", "--out=again");
         CommandResult second =
@@ -332,6 +336,6 @@ class FrozenStudiesTest {
                                 frozen(FrozenRelease.SEVENTH, "counts", "experiment.yaml"),
                                 "--out=new")
                         .err())
-                .contains("may be a histogram");
+                .contains("a histogram also needs 'weights NAME'");
     }
 }

@@ -52,6 +52,9 @@ class UpgradedStudyTest {
     /** A study as this Earshot stores it. */
     private void make(String name, String... options) throws IOException {
         study = FrozenRelease.ELEVENTH.copy("studies/" + name, folder);
+        if (name.equals("own")) {
+            edit("delays.csv", text -> "one way\n" + text);
+        }
         CommandResult made = CommandResult.in(
                 study,
                 command(Stream.concat(Stream.of("--replace"), Stream.of(options))
@@ -224,7 +227,7 @@ class UpgradedStudyTest {
 
     @Test
     void nor_is_it_hidden_by_a_missing_file_of_the_same_value() throws Exception {
-        Path far = Files.writeString(folder.resolve("far.csv"), "20\n30\n");
+        Path far = Files.writeString(folder.resolve("far.csv"), "one way\n20\n30\n");
         String delay = "--set=delay=measured(" + far + ", ms) + p0 <-> p1 measured(delays.csv, ms)";
         make("own", delay);
         Files.delete(far);

@@ -261,10 +261,6 @@ final class ColumnLayout {
                         : "");
     }
 
-    boolean isSeparatorGiven() {
-        return options.isSeparatorGiven();
-    }
-
     TableReader table() {
         return table;
     }

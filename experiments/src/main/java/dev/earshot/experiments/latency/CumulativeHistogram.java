@@ -2,10 +2,8 @@ package dev.earshot.experiments.latency;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -81,29 +79,13 @@ final class CumulativeHistogram {
             below = upTo;
         }
         if (total > highest.count()) {
-            addOverflow(weighted, buckets.lastKey(), total - highest.count(), total);
+            weighted.addOverflow(scale, buckets.lastKey(), total - highest.count(), total);
         }
         return options.reading(
                 weighted.links(),
                 LabelMatcher.count(buckets.size(), "cumulative bucket")
                         + (series.size() > 1 ? ", summed over " + series.size() + " series" : "")
                         + ", " + scale.summary() + "; delays are rounded up to their bounds");
-    }
-
-    private void addOverflow(WeightedDelays weighted, double highest, double count, double total) {
-        Optional<Long> overflow = options.overflow();
-        if (overflow.isEmpty()) {
-            options.doubt(String.format(
-                    Locale.ROOT,
-                    "%.3g %% of the delays exceed the highest bound; say how long they are, as in 'overflow %dms'",
-                    100 * count / total,
-                    (long) Math.ceil(2 * highest / 1e6)));
-        } else if (overflow.get() < Math.round(highest)) {
-            throw new IllegalArgumentException("the option 'overflow' is below the highest bound of " + options.file()
-                    + "; it is for the delays above that bound");
-        } else {
-            weighted.add(scale.oneWay((double) overflow.get()), count);
-        }
     }
 
     private NavigableMap<Double, Bucket> summed() {

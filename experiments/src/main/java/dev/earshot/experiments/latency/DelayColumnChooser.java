@@ -8,16 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Decides which column of a table holds the delays, and refuses a table in which several might. */
+/** Says what the columns of a table hold. A table in which several may hold the delays is refused. */
 final class DelayColumnChooser {
     static final Pattern DELAY = Pattern.compile(
             "\\b(s?rtts?|latenc(y|ies|e|ia)|latenz|lat(?= ?[mun]?s\\b)|delays?|owd|ping|round ?trips?|one ?way|laufzeit)\\b");
-    private static final Pattern DURATION = Pattern.compile("\\b(time|duration|elapsed|values?|took)\\b");
-    private static final Pattern DURATION_ONLY =
-            Pattern.compile("[mnuμ]s|(duration|dauer|value|took|response|wait) .*");
-    private static final Pattern SPREAD = Pattern.compile("\\b(jitter|m?dev|std|stddev|var|variance)\\b");
     private static final Pattern BOOKKEEPING = Pattern.compile("unnamed.*|i|n|x|run|sample|probe|packet|row|iteration"
             + "|(.* )?(seq|seqno|sequence|index|idx|id|no|nr|num|number|ttl|bytes|size|port|hops?|status|code|count)"
             + "|(.* )?(retries|attempts?|[kmg]?bps)|percentile|quantile"
@@ -41,8 +38,8 @@ final class DelayColumnChooser {
             Pattern.compile("[0-9] ?(%|[mnuµμ]?s(ec)?\\b)|(?<![\\p{L}0-9.-])[0-9]+\\.[0-9]"
                     + "|([=<≤≥]|^>) ?\"?[0-9]|^[(\\[][0-9]+[KM]?(,|$)|^[0-9]+ ?(-|–|\\.\\.|to) ?[0-9]+:?$");
 
-    /** The counts of a histogram mostly differ by more than this factor, and delays seldom do. */
-    private static final int COUNT_SPREAD = 100;
+    private static final int SHOWN_COLUMNS = 20;
+    private static final int SHOWN_VALUES = 3;
 
     private final ColumnLayout columns;
 
@@ -60,20 +57,46 @@ final class DelayColumnChooser {
         return BIN.matcher(words).matches() && !BOOKKEEPING.matcher(words).matches();
     }
 
-    /** The column of delays among these numeric ones. */
+    /**
+     * The only one of these numeric columns. Counters and clocks do not count beside a column that is called a delay, as
+     * in {@code seq,rtt_ms}.
+     */
     int among(List<Integer> numeric) {
+        String file = columns.table().file().name();
         if (numeric.isEmpty()) {
-            throw new IllegalArgumentException(
-                    columns.table().file().name() + " has no column of delays; " + columns.example());
+            throw new IllegalArgumentException(file + " has no column of delays; " + columns.example());
         }
-        boolean named = numeric.stream().anyMatch(column -> CellNumberParser.isText(columns.name(column)));
-        return (named ? byName(numeric) : byValues(numeric))
-                .filter(column -> isDelay(column) || (isOneSeries(column) && (hasUnit(column) || isUnrivalled(column))))
-                .orElseThrow(() ->
-                        new IllegalArgumentException(columns.table().file().name()
-                                + " does not say which column has the delays; add the option 'column NAME' with one of "
-                                + LabelMatcher.list(
-                                        numeric.stream().map(columns::label).toList()) + "; " + columns.example()));
+        Optional<Integer> called =
+                only(numeric, column -> !namesPosition(column)).filter(this::isDelay);
+        return called.or(() -> only(numeric, any -> true).filter(this::mayHoldDelays))
+                .orElseThrow(() -> new IllegalArgumentException(file
+                        + " does not say which column has the delays; add the option 'column NAME' with one of "
+                        + numeric.stream()
+                                .limit(SHOWN_COLUMNS)
+                                .map(this::withFirstValues)
+                                .collect(Collectors.joining(", "))
+                        + (numeric.size() > SHOWN_COLUMNS ? " and " + (numeric.size() - SHOWN_COLUMNS) + " more" : "")
+                        + "; " + columns.example()
+                        + (numeric.size() > 1
+                                ? "; a histogram also needs 'weights NAME', and perhaps 'cumulative'"
+                                : "")));
+    }
+
+    private String withFirstValues(int column) {
+        return columns.label(column)
+                + columns.cells(column).stream()
+                        .limit(SHOWN_VALUES)
+                        .map(CellNumberParser::shorten)
+                        .collect(Collectors.joining(" ", " (", ")"));
+    }
+
+    /** Whether the only column of numbers can be read without an option. */
+    private boolean mayHoldDelays(int column) {
+        boolean isOther = isBookkeeping(column)
+                && (columns.names().size() > 1
+                        || columns.isIndex(column)
+                        || LabelMatcher.key(columns.name(column)).endsWith("tile"));
+        return !isOther && (isDelay(column) || (isOneSeries(column) && (hasUnit(column) || isUnrivalled(column))));
     }
 
     /** Not a report in which only some rows are called delays, nor the numbered steps of a route, nor the ticks of a clock. */
@@ -136,92 +159,8 @@ final class DelayColumnChooser {
         return only(columns.numeric(), column -> column != delays && isWeight(column) && !columns.isIndex(column));
     }
 
-    /**
-     * The bins of a histogram whose counts this column may be. They rise, and nothing calls them a counter or a clock.
-     * Between blanks any title looks like a header, so there a name does not outweigh the spread that counts have.
-     */
-    Optional<Integer> bins(int column) {
-        if (isTitledHistogram(column)) {
-            return Optional.of(0);
-        }
-        var values = Arrays.stream(columns.values(column)).summaryStatistics();
-        boolean mayBeTitle = columns.table().separator() == CellSeparator.BLANKS
-                && !(isDelay(column) && hasUnit(column) && !columns.name(0).equals("#"));
-        boolean isVouchedFor = (isDelay(column) || hasUnit(column))
-                && !(mayBeTitle && values.getMax() >= COUNT_SPREAD * values.getMin());
-        if (isVouchedFor || columns.body().size() <= 2 || hasFractions(column) || hasUnitsInCells(column)) {
-            return Optional.empty();
-        }
-        return columns.numeric().stream()
-                .filter(other -> other < column && rises(other) && !isUnixTime(other) && !namesClock(other))
-                .filter(other -> columns.name(other).equals("#") ? mayBeTitle : !isBookkeeping(other))
-                .findFirst();
-    }
-
-    /** A comment stands above the rows, and it calls them a histogram, or the first column is no numbering of the rows. */
-    private boolean isTitledHistogram(int column) {
-        return column > 0
-                && columns.name(0).equals("#")
-                && columns.table().separator() == CellSeparator.BLANKS
-                && columns.numeric().contains(0)
-                && columns.body().size() > 2
-                && rises(0)
-                && !isUnixTime(0)
-                && !hasUnitsInCells(column)
-                && (LabelMatcher.words(columns.name(column)).contains("histogram")
-                        || (columns.values(0)[0] > 1 && !hasFractions(column)));
-    }
-
     private boolean isWeight(int column) {
         return WEIGHT.matcher(LabelMatcher.key(columns.name(column))).matches();
-    }
-
-    private Optional<Integer> byName(List<Integer> numeric) {
-        if (numeric.size() == 1) {
-            int column = numeric.get(0);
-            boolean others = columns.names().size() > 1;
-            return isBookkeeping(column)
-                            && (others
-                                    || columns.isIndex(column)
-                                    || LabelMatcher.key(columns.name(column)).endsWith("tile"))
-                    ? Optional.empty()
-                    : Optional.of(column);
-        }
-        List<Integer> candidates = numeric.stream()
-                .filter(column -> !isBookkeeping(column) && !isWeight(column))
-                .filter(column -> !SPREAD.matcher(LabelMatcher.words(columns.name(column)))
-                        .find())
-                .filter(column -> isDelay(column) || isSortedDurations(column) || !isClock(column))
-                .toList();
-        if (candidates.stream().anyMatch(this::isDelay)) {
-            // "time_ms" beside "rtt_ms" is a clock, but "wait_ms" in the first column may be what is meant
-            int first = candidates.get(0);
-            return only(
-                    candidates,
-                    column -> isDelay(column) || (column == first && first == 0 && hasUnit(0) && !rises(0)));
-        } else if (candidates.size() > 1 && candidates.stream().anyMatch(this::hasUnit)) {
-            return only(candidates, this::hasUnit)
-                    .filter(column -> !isClock(column)
-                            || DURATION_ONLY
-                                    .matcher(LabelMatcher.words(columns.name(column)))
-                                    .matches())
-                    .filter(column -> !(namesClock(column) && mostlyRises(column)));
-        }
-        return only(
-                        candidates,
-                        column -> candidates.size() == 1
-                                || DURATION.matcher(LabelMatcher.words(columns.name(column)))
-                                        .find())
-                .filter(column -> candidates.size() == 1 || candidates.stream().noneMatch(this::mostlyRises));
-    }
-
-    /** A first column with a unit rises if the delays are sorted, too. */
-    private boolean isSortedDurations(int column) {
-        return column == 0
-                && hasUnit(0)
-                && !namesClock(0)
-                && columns.values(0)[0] < 1e9
-                && columns.numeric().stream().noneMatch(other -> other != 0 && hasUnit(other));
     }
 
     /** The first other column that looks like the times at which the delays were measured. */
@@ -254,78 +193,17 @@ final class DelayColumnChooser {
                         .matches("packet|(.* )?(ttl|bytes|port|hops?|status|code|retries|attempts?|loss|jitter)");
     }
 
-    /** Whether the header says that the column has lengths of time. A unit alone may be that of a clock. */
-    boolean namesDurations(int column) {
-        return isDelay(column)
-                || LabelMatcher.words(columns.name(column)).matches("(.* )?(duration|dauer|took|response time)( .*)?");
-    }
-
     /** The first other column that has times, or numbers that nothing explains and that may be times. */
     Optional<Integer> possibleTimes(int delays) {
         return times(delays)
                 .or(() -> columns.numeric().stream()
                         .filter(column -> column != delays && !columns.isIndex(column) && !isDelay(column))
-                        .filter(column ->
-                                namesClock(column) || columns.name(column).isEmpty() || !isBookkeeping(column))
+                        .filter(column -> namesClock(column) || !isBookkeeping(column))
                         .findFirst());
     }
 
     boolean namesClock(int column) {
         return CLOCK.matcher(LabelMatcher.words(columns.name(column))).matches();
-    }
-
-    private Optional<Integer> byValues(List<Integer> numeric) {
-        if (numeric.size() == 1) {
-            return Optional.of(numeric.get(0));
-        }
-        int first = numeric.get(0);
-        Optional<Integer> withUnit = only(numeric, this::hasUnit);
-        if (withUnit.isPresent()) {
-            return withUnit;
-        } else if (columns.isIndex(first)) {
-            int second = numeric.get(1);
-            boolean index = columns.values(first)[0] <= 1
-                    && (!columns.names().isEmpty()
-                            || (!rises(second)
-                                    && Arrays.stream(columns.values(second)).anyMatch(value -> value % 1 != 0)));
-            return numeric.size() == 2 && index ? Optional.of(second) : Optional.empty();
-        }
-        CellSeparator separator = columns.table().separator();
-        List<Integer> rivals = numeric.stream()
-                .skip(1)
-                .filter(other -> isMeasurement(other) && (mostlyRises(first) || !isCode(other)))
-                .toList();
-        boolean plain = rivals.isEmpty()
-                ? (numeric.size() == 2 || columns.body().size() > 1)
-                        && (hasFractions(first)
-                                || numeric.stream().noneMatch(other -> hasFractions(other) && !isUnixTime(other)))
-                : (hasFractions(first) || columns.isSeparatorGiven())
-                        && !mostlyRises(first)
-                        && rivals.stream().noneMatch(this::hasFractions);
-        return plain
-                        && first == 0
-                        && (separator == CellSeparator.COMMA || separator == CellSeparator.SEMICOLON)
-                        && !isClock(first)
-                        && !isCounter(first)
-                ? Optional.of(first)
-                : Optional.empty();
-    }
-
-    /** Whether the column is neither a constant, a flag, an index nor the time of day. */
-    private boolean isMeasurement(int column) {
-        double[] values = columns.values(column);
-        return Arrays.stream(values).anyMatch(value -> value != values[0])
-                && Arrays.stream(values).anyMatch(value -> value != 0 && value != 1)
-                && !columns.isIndex(column)
-                && !isUnixTime(column);
-    }
-
-    /** A few whole numbers that repeat, as sizes and states do. */
-    private boolean isCode(int column) {
-        long distinct = Arrays.stream(columns.values(column)).distinct().count();
-        return !hasFractions(column)
-                && distinct <= 3
-                && 2 * distinct <= columns.body().size();
     }
 
     /** Huge numbers that differ by less than a hundredth. */
@@ -347,26 +225,13 @@ final class DelayColumnChooser {
         return up > 1 && up >= 3 * down;
     }
 
-    /** Values that rise from 0, or in whole numbers from 1; or only zeros, which is what {@code 0,4,} splits into. */
-    private boolean isCounter(int column) {
-        double[] values = columns.values(column);
-        return Arrays.stream(values).allMatch(value -> value == 0)
-                || (values.length > 3
-                        && rises(column)
-                        && (values[0] == 0 || (values[0] == 1 && !hasFractions(column))));
-    }
-
-    private boolean hasFractions(int column) {
-        return columns.cells(column).stream().anyMatch(cell -> cell.contains(".") || cell.contains(","));
-    }
-
     private boolean isDelay(int column) {
         return DELAY.matcher(LabelMatcher.words(columns.name(column))).find();
     }
 
     private boolean isBookkeeping(int column) {
         String name = LabelMatcher.words(columns.name(column));
-        return name.isEmpty() || (BOOKKEEPING.matcher(name).matches() && !(isDelay(column) && hasUnit(column)));
+        return BOOKKEEPING.matcher(name).matches() && !(isDelay(column) && hasUnit(column));
     }
 
     private boolean hasUnit(int column) {
@@ -377,16 +242,6 @@ final class DelayColumnChooser {
         return columns.cells(column).stream()
                 .anyMatch(
                         cell -> CellNumberParser.isNumber(cell) && Character.isLetter(cell.charAt(cell.length() - 1)));
-    }
-
-    /** Whether the values are those of a clock or a counter: huge, in even steps, or rising for long. */
-    private boolean isClock(int column) {
-        double[] values = columns.values(column);
-        boolean even = values.length > 2
-                && IntStream.range(2, values.length)
-                        .allMatch(i -> Math.abs(values[i] - 2 * values[i - 1] + values[i - 2])
-                                < 0.02 * (values[1] - values[0]));
-        return rises(column) && (values[0] > 1e9 || even || values.length >= 8);
     }
 
     private boolean rises(int column) {

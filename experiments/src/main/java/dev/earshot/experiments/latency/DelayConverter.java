@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the cells of one file into one-way delays in nanoseconds, and keeps their range. */
 final class DelayConverter {
-    private static final Pattern ROUND_TRIP = Pattern.compile("(?i)(?<![a-z])(s?rtts?|round.?trips?|ping)(?![a-z])");
+    private static final Pattern ROUND_TRIP = Pattern.compile("(?<![a-z])(s?rtts?|round ?trips?)(?![a-z])");
+    private static final Pattern ONE_WAY = Pattern.compile("(?<![a-z])(one ?way|owd)(?![a-z])");
 
-    private static final Pattern ONE_WAY = Pattern.compile("(?i)(?<![a-z])(one.?way|owd)(?![a-z])");
+    /** As in "half RTT", "RTT/2" or "not round trips", which name a direction that the numbers do not have. */
+    private static final Pattern QUALIFIED = Pattern.compile(
+            "\\b(hal[fvb]\\w*|divided|twice|doubled?|no|not|(rtt|trips?)( \\w+)? 2|(0 5|2)( x)? (rtt|round|owd))\\b");
 
     private final DelayFileOptions options;
     private final CellNumberParser numbers;
@@ -29,25 +32,14 @@ final class DelayConverter {
      * For cells under a header.
      *
      * @param stated the symbol of the unit that the header or the title states
-     * @param heading the text of both
-     * @param usual what the numbers are unless an option says it
+     * @param heading the {@linkplain LabelMatcher#words words} that may name the direction of the numbers
      */
-    DelayConverter(
-            DelayFileOptions options,
-            CellNumberParser numbers,
-            Optional<String> stated,
-            String heading,
-            Direction usual) {
+    DelayConverter(DelayFileOptions options, CellNumberParser numbers, Optional<String> stated, String heading) {
         this.options = options;
         this.numbers = numbers;
         this.given = options.unit().orElse(null);
-        this.halved = options.direction().orElse(usual) == Direction.ROUND_TRIP;
-        if (options.direction().isEmpty()
-                && (given == null || !given.isHalved())
-                && ROUND_TRIP.matcher(heading).find()
-                && !ONE_WAY.matcher(heading).find()) {
-            options.doubt("it speaks of round trips; add the option 'round trip' to halve them, or 'one way'");
-        }
+        Direction direction = direction(options, heading);
+        this.halved = direction == Direction.ROUND_TRIP;
         if (given != null
                 && !options.isUnitForced()
                 && !stated.orElse(given.symbol()).equals(given.symbol())) {
@@ -60,7 +52,25 @@ final class DelayConverter {
                 : stated.map(symbol -> (double) QuantityNormaliser.nanos(symbol))
                         .orElse(Double.NaN);
         stated.ifPresent(options::noteUnit);
-        options.noteDirection(options.direction().orElse(usual));
+        options.noteDirection(direction);
+    }
+
+    /** That of the option, or else the one that the file names. A unit such as 0.5ms may have halved the numbers already. */
+    private static Direction direction(DelayFileOptions options, String heading) {
+        boolean isRoundTrip = ROUND_TRIP.matcher(heading).find();
+        if (options.direction().isPresent()) {
+            return options.direction().get();
+        } else if (isRoundTrip == ONE_WAY.matcher(heading).find()
+                || QUALIFIED.matcher(heading).find()) {
+            options.doubt(
+                    "it does not say whether its numbers are round trips; add the option 'round trip' to halve them, or 'one way'");
+        } else if (isRoundTrip && options.unit().filter(DelayUnit::isScaled).isPresent()) {
+            options.doubt("it has round trips, which the unit " + options.unit().orElseThrow()
+                    + " may halve already; add the option 'one way' if it does, or else 'round trip'");
+        } else if (isRoundTrip) {
+            return Direction.ROUND_TRIP;
+        }
+        return Direction.ONE_WAY;
     }
 
     /**

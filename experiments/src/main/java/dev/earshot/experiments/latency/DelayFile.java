@@ -20,6 +20,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -44,11 +45,12 @@ public final class DelayFile {
      * @param options that give these delays, with what was inferred, as in {@code ms, one way, column rtt}
      * @param lastChange the nanoseconds for which a run must last to meet all of a trace; 0 if there is no such time, or an
      *     option says where runs start
+     * @param lostProbes why a network without losses must not use these delays; empty if it may
      */
-    public record Reading(Links links, String summary, String options, long lastChange) {
-        /** Of delays that follow no clock. */
+    public record Reading(Links links, String summary, String options, long lastChange, Optional<String> lostProbes) {
+        /** Of delays that follow no clock, and lack no probe. */
         public Reading(Links links, String summary, String options) {
-            this(links, summary, options, 0);
+            this(links, summary, options, 0, Optional.empty());
         }
     }
 
@@ -67,6 +69,16 @@ public final class DelayFile {
         NamedValues call = NamedValues.of(text);
         return !call.values().isEmpty()
                 && List.of("measured", "trace", "matrix").contains(call.name());
+    }
+
+    /** The text of a delay for times that have no direction, such as those of a disk. */
+    public static String withoutDirection(String text) {
+        return isNamedBy(text)
+                        && DelayFileOptions.of(text, DelayFileRules.NEW_STUDY)
+                                .direction()
+                                .isEmpty()
+                ? text.substring(0, text.lastIndexOf(')')) + ", one way)"
+                : text;
     }
 
     /** Checks the options and the limits, and reads no delay yet. */

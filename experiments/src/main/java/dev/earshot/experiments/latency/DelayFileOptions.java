@@ -8,6 +8,8 @@ import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.text.TextFile;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,6 +62,7 @@ final class DelayFileOptions {
         CUMULATIVE("cumulative", true, false),
         OVERFLOW("overflow 2s", true, false),
         ZEROS("zeros lost", true, true),
+        LOST("lost ignored", true, true),
         METRIC("metric NAME", true, true),
         HOST("host NAME", true, false),
         PLACES("places NAMES", false, true),
@@ -109,6 +112,11 @@ final class DelayFileOptions {
     /** Whether runs were made with this file already, so that it is too late to doubt it. */
     final boolean stored;
 
+    private Direction direction = Direction.ONE_WAY;
+    private double lostShare;
+    /** Counted from 0; negative if no column reports losses. */
+    private int lossColumn = -1;
+
     private DelayFileOptions(String form, String file, DelayFileRules rules) {
         this.stored = rules != DelayFileRules.NEW_STUDY;
         this.matrix = form.equals("matrix");
@@ -155,6 +163,9 @@ final class DelayFileOptions {
         options.emptyLinesAreLost();
         options.lacksDiagonal();
         options.overflow();
+        if (!options.get(Name.LOST).orElse("ignored").equals("ignored")) {
+            throw new IllegalArgumentException("the option is 'lost ignored'; 'loss' says how many messages are lost");
+        }
         return options;
     }
 
@@ -217,7 +228,17 @@ final class DelayFileOptions {
         }
     }
 
+    /** Notes that so many probes have no delay, beside those that have one. Of several such counts, the worst holds. */
+    void noteLost(double lost, double answered) {
+        lostShare = lost > 0 ? Math.max(lostShare, lost / (lost + answered)) : lostShare;
+    }
+
+    void noteLossColumn(int column) {
+        lossColumn = column;
+    }
+
     void noteDirection(Direction direction) {
+        this.direction = direction;
         inferred.put(Name.DIRECTION, direction == Direction.ONE_WAY ? "one way" : "round trip");
     }
 
@@ -277,7 +298,7 @@ final class DelayFileOptions {
         return values.containsKey(Name.DIAGONAL);
     }
 
-    /** The nanoseconds that stand for what exceeds the highest bound of a histogram. */
+    /** The nanoseconds that stand for what exceeds the highest bound of a histogram, or the highest percentile. */
     Optional<Long> overflow() {
         return get(Name.OVERFLOW).map(text -> NamedValues.span(text).toNanos());
     }
@@ -288,6 +309,9 @@ final class DelayFileOptions {
      * @throws IllegalArgumentException if a reader has a doubt
      */
     DelayFile.Reading reading(Links links, String summary) {
+        Optional<String> losses = stored || values.containsKey(Name.LOST) ? Optional.empty() : aboutLosses();
+        // no rate of loss reproduces an outage
+        losses.filter(any -> isTimed()).ifPresent(doubts::add);
         if (!doubts.isEmpty()) {
             String all = String.join(". Also, ", doubts);
             doubts.clear();
@@ -301,7 +325,31 @@ final class DelayFileOptions {
                 all.entrySet().stream()
                         .map(option ->
                                 (option.getKey().isLabelled() ? option.getKey().word() + " " : "") + option.getValue())
-                        .collect(Collectors.joining(", ")));
+                        .collect(Collectors.joining(", ")),
+                0,
+                losses.map(why -> file + " can mean two things: " + why));
+    }
+
+    private Optional<String> aboutLosses() {
+        if (lostShare == 0 && lossColumn < 0) {
+            return Optional.empty();
+        }
+        String lost = lostShare > 0
+                ? String.format(Locale.ROOT, "%.3g %% of its probes were lost", 100 * lostShare)
+                : "column " + (lossColumn + 1) + " reports lost probes";
+        if (isTimed()) {
+            return Optional.of(lost
+                    + ", and a trace loses no message; add the option 'lost ignored' to keep the delay before them,"
+                    + " and give the outage as 'partition' or 'loss'");
+        }
+        // a round trip needs both of its messages
+        double loss = direction == Direction.ROUND_TRIP ? 1 - Math.sqrt(1 - lostShare) : lostShare;
+        String rate = BigDecimal.valueOf(loss)
+                .round(new MathContext(4))
+                .stripTrailingZeros()
+                .toPlainString();
+        return Optional.of(lost + ", which no delay can show; set 'loss'" + (loss > 0 ? " to " + rate : "")
+                + " to lose as many, or add the option 'lost ignored'");
     }
 
     boolean isMatrix() {
@@ -351,10 +399,6 @@ final class DelayFileOptions {
 
     boolean startsAtRandom() {
         return oneOf(get(Name.START).orElse("first"), List.of(Start.values())) == Start.RANDOM;
-    }
-
-    boolean isSeparatorGiven() {
-        return values.containsKey(Name.SEPARATOR);
     }
 
     String file() {

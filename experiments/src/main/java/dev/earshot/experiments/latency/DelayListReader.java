@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.DelayFileOptions.Direction;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.CellSeparator;
 import dev.earshot.experiments.table.TableReader;
@@ -97,16 +96,13 @@ final class DelayListReader {
                 options,
                 columns.numbers(column),
                 DelayUnit.inColumnName(name).or(() -> DelayUnit.inTitle(columns.title())),
-                heading(columns, column, options),
-                Direction.ONE_WAY);
+                heading(columns, column, options));
     }
 
     /** The words that may say whether a column has round trips: its name, or else the title and the name of its metric. */
     static String heading(ColumnLayout columns, int column, DelayFileOptions options) {
         String name = LabelMatcher.words(columns.name(column));
-        String metric = options.metric()
-                .filter(chosen -> !chosen.equals("all"))
-                .orElseGet(() -> String.join(" ", columns.body().get(0).cells()));
+        String metric = options.metric().orElse("");
         return DelayConverter.namesDirection(name) ? name : LabelMatcher.words(columns.title() + " " + metric);
     }
 
@@ -126,15 +122,6 @@ final class DelayListReader {
                         options.file()
                                 + " may be a table of percentiles; give their column the header 'percentile', or add the option 'weights none' to take all rows as equally likely");
             }
-            choice.weights(column).ifPresent(found -> {
-                throw new IllegalArgumentException(options.file() + " may be a histogram; add the option 'weights "
-                        + columns.label(found) + "', or 'weights none' to take all rows as equally likely");
-            });
-            choice.bins(column).filter(bins -> !options.stored).ifPresent(bins -> {
-                throw new IllegalArgumentException(options.file() + " may be a histogram; add the options 'column "
-                        + (bins + 1) + ", weights " + (column + 1) + "', or 'weights none' if column " + (column + 1)
-                        + " has delays and no counts");
-            });
         }
         if (times.equals(Optional.of(column))) {
             throw new IllegalArgumentException("the options 'time' and 'column' both name column "
@@ -239,6 +226,7 @@ final class DelayListReader {
         int allowed = columns.names().size() > 1 ? columns.names().size() : width;
         long[] previous = {first};
         RowLabels labels = new RowLabels(columns, options, Set.of(column));
+        LossColumns losses = new LossColumns(columns);
         table.forEachWhile(row -> {
             for (long line = previous[0] + 1; line < row.line(); line++) {
                 emptyLine.accept(line);
@@ -246,6 +234,7 @@ final class DelayListReader {
             previous[0] = Math.max(first, row.line());
             if (row.line() >= first && !row.isComment() && !isRepeatedHeader(row) && metrics.admits(row)) {
                 check(row, allowed);
+                losses.add(row);
                 long nanos = CellNumberParser.isMissing(row.cell(column)) ? TimedTrace.LOST : nanos(row);
                 // a bucket at 0 may be empty, so its weight decides
                 if (nanos == TimedTrace.LOST || (options.weights().isEmpty() && !options.isMeasured(nanos))) {
@@ -260,6 +249,8 @@ final class DelayListReader {
             return true;
         });
         metrics.requireOne();
+        options.noteLost((double) missing, (double) delays);
+        losses.noteIn(options);
     }
 
     /** Without a header, commas or blanks within numbers show as rows that are wider than others. */

@@ -82,11 +82,6 @@ record DelayUnit(BigDecimal factor, String symbol) {
         return factor.compareTo(BigDecimal.ONE) != 0;
     }
 
-    /** Whether it is half of a unit, as 0.5ms and 500us are, and so turns round trips into one way. */
-    boolean isHalved() {
-        return Stream.of("0.5", "500").anyMatch(half -> factor.compareTo(new BigDecimal(half)) == 0);
-    }
-
     double nanos() {
         return factor.multiply(BigDecimal.valueOf(QuantityNormaliser.nanos(symbol)))
                 .doubleValue();

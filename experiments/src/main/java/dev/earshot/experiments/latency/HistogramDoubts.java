@@ -1,6 +1,7 @@
 package dev.earshot.experiments.latency;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +37,7 @@ final class HistogramDoubts {
                 .filter(column ->
                         SHARE.matcher(LabelMatcher.words(columns.name(column))).matches())
                 .toList();
+        Optional<Integer> weights = chooser.weights(delays);
         String remedy = options.isMatrix()
                 ? "; add the option 'weights none' if each row is one measurement"
                 : "; add the option 'weights NAME' or 'cumulative' for a histogram, or 'weights none' if each row is one measurement";
@@ -45,12 +47,15 @@ final class HistogramDoubts {
             options.doubt("the delays are sorted beside " + named(columns, unexplained) + remedy);
         } else if (!shares.isEmpty()) {
             options.doubt("the header names shares in " + named(columns, shares) + remedy);
+        } else if (weights.isPresent() && !options.isMatrix()) {
+            options.doubt("it may be a histogram; add the option 'weights " + columns.label(weights.get())
+                    + "', or 'weights none' to take all rows as equally likely");
         } else if (order.isSorted()
                 && order.count() >= TELLING_VALUES
                 && !options.isMatrix()
                 && options.column().isEmpty()
-                && !chooser.namesDurations(delays)) {
-            options.doubt("its numbers are sorted, as times of arrival are, and no header calls them delays; add the"
+                && chooser.namesPosition(delays)) {
+            options.doubt("its numbers are sorted, and their header may name a clock; add the"
                     + " option 'weights none' if each row is one delay");
         }
     }

@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.DelayFileOptions.Direction;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
@@ -29,8 +28,7 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                             + LabelMatcher.count(chosen.size(), "place") + " for " + n
                             + " processes; the option 'places' takes one for each process, and may repeat a place");
         }
-        DelayConverter scale =
-                new DelayConverter(options, matrix.numbers(), matrix.unit(), matrix.heading(), Direction.ONE_WAY);
+        DelayConverter scale = new DelayConverter(options, matrix.numbers(), matrix.unit(), matrix.heading());
         Map<List<Integer>, long[]> samples = new LinkedHashMap<>();
         double sigma = options.sigma();
         Delay[][] delays = new Delay[n][n];
@@ -66,7 +64,8 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
             nanos.add(scale.nanos(each.text(), options.file(), each.line()));
         }
         // two processes at one place may be no time apart
-        long[] measured = nanos.build()
+        long[] all = nanos.build().toArray();
+        long[] measured = LongStream.of(all)
                 .filter(delay -> from == to || options.isMeasured(delay))
                 .toArray();
         if (measured.length == 0) {
@@ -74,6 +73,7 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
                     + " has no delay from " + name(from) + " to " + name(to)
                     + "; fill it in, or choose other places with the option 'places'");
         }
+        options.noteLost(all.length - measured.length, measured.length);
         return measured;
     }
 

@@ -26,6 +26,8 @@ final class PairListReader {
     private final Map<Pair, DelayMatrix.Cell> cells = new HashMap<>();
 
     private boolean areSamples;
+    private long answered;
+    private long unanswered;
 
     private PairListReader() {}
 
@@ -88,6 +90,7 @@ final class PairListReader {
                                         .anyMatch(DelayListReader.STATISTIC.asMatchPredicate()));
         MetricRowFilter metrics = new MetricRowFilter(columns, delays, options);
         RowLabels labels = new RowLabels(columns, options, Set.copyOf(List.of(from, to, delays)));
+        LossColumns losses = new LossColumns(columns);
         long first = columns.body().get(0).line();
         columns.table().forEachWhile(row -> {
             if (row.line() >= first
@@ -95,13 +98,22 @@ final class PairListReader {
                     && !row.cells().equals(columns.names())
                     && metrics.admits(row)) {
                 add(row, new Pair(place(row.cell(from)), place(row.cell(to))), metrics.delay(row), columns);
+                losses.add(row);
                 if (!CellNumberParser.isMissing(row.cell(delays))) {
                     labels.add(row);
+                    answered++;
+                } else if (!row.cell(from).equals(row.cell(to))) {
+                    unanswered++;
                 }
             }
             return true;
         });
         metrics.requireOne();
+        losses.noteIn(options);
+        // with one row for each link, an empty one is a link that was not measured
+        if (answered + unanswered > cells.size()) {
+            options.noteLost((double) unanswered, (double) answered);
+        }
         if (cells.values().stream().anyMatch(cell -> cell.previous() != null)) {
             doubtSamples(columns, options, delays, from, to);
         }

@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.DelayFileOptions.Direction;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.CellSeparator;
 import dev.earshot.experiments.table.DecimalMark;
@@ -20,8 +19,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Reads a table of percentiles. Each value has the weight from the percentile before it up to its own, and the last one
- * the rest, so the drawn delays have the percentiles of the table.
+ * Reads a table of percentiles. Each value has the weight from the percentile before it up to its own, so the drawn
+ * delays have the percentiles of the table. A table without its maximum takes the rest from the option {@code overflow}.
  */
 final class PercentileTableReader {
     private static final Pattern HDR_HEADER = Pattern.compile("\\s*Value\\s+Percentile\\s+TotalCount\\s+1/.*");
@@ -74,8 +73,7 @@ final class PercentileTableReader {
         List<Point> points = rows.stream()
                 .map(row -> new Point(rank(row, 1, numbers, options), row.cell(0), row.line()))
                 .toList();
-        return Optional.of(reading(
-                points, false, new DelayConverter(options, numbers, Optional.empty(), "", Direction.ONE_WAY), options));
+        return Optional.of(reading(points, false, new DelayConverter(options, numbers, Optional.empty(), ""), options));
     }
 
     /** The few percentiles in a report of wrk or ApacheBench, if it has one such list. */
@@ -100,11 +98,7 @@ final class PercentileTableReader {
             }
         }
         DelayConverter scale = new DelayConverter(
-                options,
-                CellNumberParser.of(DecimalMark.POINT),
-                DelayUnit.inTitle(head.get(headers[0])),
-                "",
-                Direction.ONE_WAY);
+                options, CellNumberParser.of(DecimalMark.POINT), DelayUnit.inTitle(head.get(headers[0])), "");
         return points.isEmpty() ? Optional.empty() : Optional.of(reading(points, true, scale, options));
     }
 
@@ -227,8 +221,7 @@ final class PercentileTableReader {
                 options,
                 CellNumberParser.of(options.decimalMark(), columns.table().separator(), row.cells()),
                 DelayUnit.inColumnName(columns.name(ranked.get(0))).or(() -> DelayUnit.inTitle(columns.title())),
-                DelayListReader.heading(columns, ranked.get(0), options),
-                Direction.ONE_WAY);
+                DelayListReader.heading(columns, ranked.get(0), options));
         return Optional.of(reading(points, true, scale, options));
     }
 
@@ -265,6 +258,9 @@ final class PercentileTableReader {
             List<Point> points, boolean percent, DelayConverter scale, DelayFileOptions options) {
         List<Point> sorted =
                 points.stream().sorted(Comparator.comparingDouble(Point::rank)).toList();
+        if (sorted.isEmpty()) {
+            throw new IllegalArgumentException(options.file() + " has no percentiles below its header");
+        }
         double whole = percent ? 100 : 1;
         WeightedDelays weighted = new WeightedDelays(options);
         double rank = 0;
@@ -280,13 +276,18 @@ final class PercentileTableReader {
                         + " is below that of a lower percentile; a file has one table, with percentiles either all"
                         + " from 0 to 1 or all from 0 to 100");
             }
-            double upTo = weighted.count() == sorted.size() - 1 ? whole : point.rank();
+            double upTo =
+                    weighted.count() == sorted.size() - 1 && options.overflow().isEmpty() ? whole : point.rank();
             weighted.add(nanos, upTo - rank);
             rank = upTo;
             before = nanos;
         }
+        Point last = sorted.get(sorted.size() - 1);
+        if (last.rank() < whole) {
+            weighted.addOverflow(
+                    scale, scale.unchecked(last.delay(), options.file(), last.line()), whole - last.rank(), whole);
+        }
         return options.reading(
-                weighted.links(),
-                LabelMatcher.count(weighted.count(), "percentile") + ", weighted, " + scale.summary());
+                weighted.links(), LabelMatcher.count(sorted.size(), "percentile") + ", weighted, " + scale.summary());
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.experiments.latency;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.DecimalMark;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +40,11 @@ final class PingClock {
         return TIMESTAMP.matcher(text).find();
     }
 
+    static OptionalInt sequenceNumber(String text) {
+        Matcher number = SEQUENCE.matcher(text);
+        return number.find() ? OptionalInt.of(Integer.parseInt(number.group(1))) : OptionalInt.empty();
+    }
+
     /** Adds the reply in this line. */
     void add(String text, long delay, long line) {
         double time = interval.map(nanos -> (double) nanos * next(text)).orElseGet(() -> timestamp(text, line));
@@ -51,9 +57,8 @@ final class PingClock {
     }
 
     private long next(String text) {
-        Matcher number = SEQUENCE.matcher(text);
         int before = sequence;
-        sequence = number.find() ? Integer.parseInt(number.group(1)) : -1;
+        sequence = sequenceNumber(text).orElse(-1);
         // sequence numbers have 16 bits, and replies may overtake each other
         probe += before < 0 || sequence < 0 ? 1 : (short) (sequence - before);
         return probe;

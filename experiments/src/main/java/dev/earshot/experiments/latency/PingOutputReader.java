@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.DelayFileOptions.Direction;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.runtime.notation.QuantityNormaliser;
@@ -96,6 +95,7 @@ final class PingOutputReader {
     private final Set<String> hosts = new LinkedHashSet<>();
     private final Set<String> chosen = new LinkedHashSet<>();
     private final Set<String> probed = new HashSet<>();
+    private final SequenceGaps sequence = new SequenceGaps();
     private boolean hasTimestamps;
     private long line;
     private long lost;
@@ -113,8 +113,8 @@ final class PingOutputReader {
 
     private PingOutputReader(TextFile file, DelayFileOptions options) {
         this.options = options;
-        this.scale = new DelayConverter(
-                options, CellNumberParser.of(DecimalMark.POINT), Optional.empty(), "", Direction.ROUND_TRIP);
+        this.scale =
+                new DelayConverter(options, CellNumberParser.of(DecimalMark.POINT), Optional.empty(), "round trip");
         this.samples = new DelaySamples(file.name(), file.lines());
         this.clock = options.isTimed() ? Optional.of(new PingClock(options)) : Optional.empty();
     }
@@ -256,6 +256,7 @@ final class PingOutputReader {
             return;
         }
         samples.add(nanos);
+        PingClock.sequenceNumber(text).ifPresent(sequence::addWrapping);
         hasTimestamps |= PingClock.hasTimestamp(text);
         clock.ifPresent(it -> it.add(text, nanos, line));
     }
@@ -291,12 +292,14 @@ final class PingOutputReader {
                             + " is the output of ping or fping, but has no time of a reply; run ping without -q, or fping with -C");
         }
         // the totals of ping do not say whose they are
-        long missing = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
+        long reported = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
+        long missing = Math.max(reported, chosen.size() == 1 ? sequence.missing() : 0);
+        options.noteLost((double) missing, samples.count());
         String summary = LabelMatcher.count(samples.count(), "ping") + " of " + LabelMatcher.list(List.copyOf(chosen))
                 + ", "
                 + scale.summary()
                 + (belowResolution == 0 ? "" : "; " + belowResolution + " with only an upper bound taken as half of it")
-                + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model")
+                + (missing == 0 ? "" : "; " + missing + " lost and left out")
                 + (duplicates == 0 ? "" : "; " + LabelMatcher.count(duplicates, "duplicate") + " left out")
                 + (leftOut == 0
                         ? ""

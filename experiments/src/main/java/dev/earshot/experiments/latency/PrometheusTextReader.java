@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.experiments.latency.DelayFileOptions.Direction;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.runtime.text.TextFile;
@@ -76,11 +75,7 @@ final class PrometheusTextReader {
         CumulativeHistogram histogram = new CumulativeHistogram(
                 options,
                 new DelayConverter(
-                        options,
-                        CellNumberParser.of(DecimalMark.POINT),
-                        unit(metric),
-                        LabelMatcher.words(metric),
-                        Direction.ONE_WAY));
+                        options, CellNumberParser.of(DecimalMark.POINT), unit(metric), LabelMatcher.words(metric)));
         samples.stream()
                 .filter(sample -> sample.metric().equals(metric))
                 .forEach(sample -> add(sample, histogram, file));

@@ -3,6 +3,7 @@ package dev.earshot.experiments.latency;
 import dev.earshot.experiments.table.CellNumberParser;
 import dev.earshot.experiments.table.TableRow;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +38,8 @@ final class RowLabels {
         this.explained = new HashSet<>(used);
         this.outcomes = IntStream.range(0, columns.width())
                 .filter(column -> OUTCOME.matcher(LabelMatcher.words(columns.name(column)))
-                        .matches())
+                                .matches()
+                        || hasCodes(columns, column))
                 .boxed()
                 .collect(Collectors.toSet());
         columns.numeric().stream().filter(it -> !outcomes.contains(it)).forEach(explained::add);
@@ -46,6 +48,14 @@ final class RowLabels {
                         || MetricRowFilter.namesPlacesOrUnits(columns.name(column))
                         || TimestampParser.isTimestamp(columns.cells(column).get(0)))
                 .forEach(explained::add);
+    }
+
+    /** Whether a column without a name has small whole numbers that repeat, as the number of a series or a flag does. */
+    private static boolean hasCodes(ColumnLayout columns, int column) {
+        List<String> cells = columns.cells(column);
+        return columns.name(column).isEmpty()
+                && cells.stream().allMatch(cell -> cell.matches("[0-9]{1,6}"))
+                && 2 * Set.copyOf(cells).size() <= cells.size();
     }
 
     /** Compares a row that has a delay with the first one. */

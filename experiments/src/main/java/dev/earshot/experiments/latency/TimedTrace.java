@@ -73,6 +73,8 @@ final class TimedTrace {
                 inForce[step] = delays[row];
             }
         }
+        long lost = Arrays.stream(inForce).filter(nanos -> nanos == LOST).count();
+        options.noteLost((double) lost, (double) (inForce.length - lost));
         bridgeLosses(inForce);
         long period = starts[starts.length - 1] - starts[0] + options.interval().orElseGet(() -> lastInterval(starts));
         DelayFile.Reading reading = options.reading(
@@ -81,7 +83,11 @@ final class TimedTrace {
         return options.saysWhereRunsStart()
                 ? reading
                 : new DelayFile.Reading(
-                        reading.links(), reading.summary(), reading.options(), lastChange(starts, inForce));
+                        reading.links(),
+                        reading.summary(),
+                        reading.options(),
+                        lastChange(starts, inForce),
+                        reading.lostProbes());
     }
 
     private static long lastChange(long[] starts, long[] inForce) {

@@ -2,7 +2,9 @@ package dev.earshot.experiments.latency;
 
 import dev.earshot.runtime.faults.Links;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -19,6 +21,7 @@ final class WeightedDelays {
     private long[] nanos = new long[16];
     private double[] cumulative = new double[16];
     private double total;
+    private double lost;
     private int count;
 
     WeightedDelays(DelayFileOptions options) {
@@ -39,9 +42,30 @@ final class WeightedDelays {
             nanos = Arrays.copyOf(nanos, 2 * count);
             cumulative = Arrays.copyOf(cumulative, 2 * count);
         }
-        total += weight > 0 && options.isMeasured(delay) ? weight : 0;
+        if (weight > 0 && options.isMeasured(delay)) {
+            total += weight;
+        } else {
+            lost += weight;
+        }
         nanos[count] = delay;
         cumulative[count++] = total;
+    }
+
+    /** Adds the delays above the highest one that the file gives, in nanoseconds. Only the option says how long they are. */
+    void addOverflow(DelayConverter scale, double highest, double weight, double whole) {
+        Optional<Long> overflow = options.overflow();
+        if (overflow.isEmpty()) {
+            options.doubt(String.format(
+                    Locale.ROOT,
+                    "%.3g %% of the delays exceed the highest bound; say how long they are, as in 'overflow %dms'",
+                    100 * weight / whole,
+                    (long) Math.ceil(2 * highest / 1e6)));
+        } else if (overflow.get() < Math.round(highest)) {
+            throw new IllegalArgumentException("the option 'overflow' is below the highest bound of " + options.file()
+                    + "; it is for the delays above that bound");
+        } else {
+            add(scale.oneWay((double) overflow.get()), weight);
+        }
     }
 
     int count() {
@@ -74,6 +98,7 @@ final class WeightedDelays {
         if (total == 0) {
             throw new IllegalArgumentException(file + " has no delay with a weight above 0");
         }
+        options.noteLost(lost, total);
         return Links.all(random -> {
             double drawn = random.nextDouble() * total;
             int low = 0;

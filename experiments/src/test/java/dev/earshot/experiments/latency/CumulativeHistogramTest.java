@@ -67,7 +67,7 @@ class CumulativeHistogramTest {
             rtt,cumulative count¶2,700¶4,990¶8,1000               :: ms, one way
             rtt,cumulative¶2,35¶4,49.5¶8,50                       :: ms, one way
             rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000     :: ms, weights cum_count, one way
-            Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count, one way
+            Cumulative latencies¶rtt,count¶2,700¶4,990¶8,1000     :: ms, weights count, one way, column rtt
             d_bucket{le="2"} 70¶d_bucket{le="4"} 99¶d_bucket{le="8"} 100¶d_bucket{le="+Inf"} 100 :: ms, column 2
             """)
     void cumulative_counts_are_never_misread_silently_and_are_read_with_the_option(String text, String options) {
@@ -147,9 +147,9 @@ class CumulativeHistogramTest {
             le,count¶2,700¶4,290¶8,10                          :: ms, column le, weights count
             rtt,cdf¶2,0.7¶4,0.99¶8,1¶64,1                      :: ms, one way
             le,fraction¶2,0.7¶4,0.99¶8,1                       :: ms
-            rtt,cumulative¶2,70¶4,99¶8,99.9 :: ms, one way, not cumulative
+            rtt,cumulative¶2,70¶4,99¶8,99.9 :: ms, one way, not cumulative, overflow 8ms
             rtt,cumulative count¶2,70¶4,99¶8,100               :: ms, one way
-            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000  :: ms, weights count, one way
+            rtt,count,cum_count¶2,700,700¶4,290,990¶8,10,1000  :: ms, weights count, one way, column rtt
             rtt,percentile,cum_count¶2,70,700¶4,99,990¶8,100,1000 :: ms, column rtt, one way
             """)
     void plain_histograms_and_percentiles_need_no_option(String text, String options) {
@@ -165,8 +165,8 @@ class CumulativeHistogramTest {
             rtt,n¶4,500¶5,500¶7,500              :: ms, weights n, one way
             delay_ms,count¶4,200¶5,400¶7,400     :: ms, weights count
             le,count¶4,200¶5,400¶7,400           :: ms, weights count
-            bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms, one way
-            bucket,latency_total¶1,4¶2,5¶3,7     :: ms
+            bucket,rtt_ms¶1,4¶2,5¶3,7            :: ms, one way, column 2
+            bucket,latency_total¶1,4¶2,5¶3,7     :: ms, column 2
             """)
     void files_that_only_resemble_one_are_read_once_an_option_says_so(String text, String options) {
         DelayFile.Reading confirmed = SavedDelayFile.list(

@@ -27,14 +27,16 @@ class DelayListReaderTest {
             \uFEFF300¶2                                        :: ms :: 2 300
             rtt¶3.5¶2.5,x¶¶                                    :: ms, one way, metric all :: 2.5 3.5
             3.5,first¶2.5¶4¶1                                  :: ms, metric all :: 1 2.5 3.5 4
-            12.5,3¶14.25,7¶13,1                                :: ms :: 12.5 13 14.25
+            12.5,3¶14.25,7¶13,1                                :: ms, column 1 :: 12.5 13 14.25
             12;probe 100200¶14;probe 100300                    :: ms :: 12 14
             12.5,probe 100200¶14.5,probe 100300                :: ms :: 12.5 14.5
-            12,1700000001¶17,1700000005                        :: ms, weights none :: 12 17
-            12,1700000001.5¶17,1700000005.5                    :: ms, weights none :: 12 17
-            7,1¶5,2¶7,3¶5,4¶7,5¶5,6¶7,7¶5,8¶7,9¶5,10           :: ms :: 5 7
+            12,1700000001¶17,1700000005                        :: ms, weights none, column 1 :: 12 17
+            12,1700000001.5¶17,1700000005.5                    :: ms, weights none, column 1 :: 12 17
+            7,1¶5,2¶7,3¶5,4¶7,5¶5,6¶7,7¶5,8¶7,9¶5,10           :: ms, column 1 :: 5 7
+            10¶20¶30                                           :: ms :: 10 20 30
+            2¶3¶3¶9¶700                                        :: ms :: 2 3 9 700
             120¶12.125¶99                                      :: ms :: 12.125 99 120
-            ms,retries¶10,0¶20,4¶30,1                          :: ms, weights none :: 10 20 30
+            ms,retries¶10,0¶20,4¶30,1                          :: ms, weights none, column ms :: 10 20 30
             h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 3
             0,3¶0,6¶0,25                                       :: ms :: 0.25 0.3 0.6
             12,5¶13¶14,25                                      :: ms, weights none :: 12.5 13 14.25
@@ -42,11 +44,11 @@ class DelayListReaderTest {
             "12,5"¶"17,25"                                     :: ms :: 12.5 17.25
             12,5 ms¶17,25 ms                                   :: ms :: 12.5 17.25
             12,5¶17,25                                         :: ms, decimal comma :: 12.5 17.25
-            12,5¶17,25                                         :: ms, separator comma, weights none :: 12 17
+            12,5¶17,25                                         :: ms, separator comma, weights none, column 1 :: 12 17
             1,80¶2,70¶3,90                                     :: ms, column 2 :: 70 80 90
             987.5¶1,234.5                                      :: ms :: 987.5 1234.5
             987¶1,234                                          :: ms, decimal point :: 987 1234
-            n;rtt¶1;1.234,5¶2;80,5¶3;1.200                     :: ms, one way :: 80.5 1200 1234.5
+            n;rtt¶1;1.234,5¶2;80,5¶3;1.200                     :: ms, one way, column rtt :: 80.5 1200 1234.5
             987¶1.234                                          :: ms, decimal comma :: 987 1234
             12.125¶1.234¶7                                     :: ms :: 1.234 7 12.125
             800us¶1.5 ms¶2 s¶3                                 :: ms :: 0.8 1.5 3 2000
@@ -57,15 +59,15 @@ class DelayListReaderTest {
             8¶3                                                :: ms, round trip :: 1.5 4
             seq,rtt_ms¶1,70.5¶2,60                             :: ms, one way :: 60 70.5
             rtt_ms,seq¶70.5,1¶60,2                             :: ms, one way :: 60 70.5
-            rtt_ms,loss¶70,1%¶60,2%                            :: ms, one way :: 60 70
+            rtt_ms,loss¶70,1%¶60,2%                            :: ms, one way, lost ignored :: 60 70
             seq,rtt¶1,70¶2,60                                  :: ms, one way :: 60 70
-            packet,took¶1,70¶2,60                              :: ms :: 60 70
+            packet,took¶1,70¶2,60                              :: ms, column took :: 60 70
             time_s,latency_us¶0.1,700¶0.3,600                  :: `` :: 0.6 0.7
-            timestamp,ttl,time¶1700000000,64,7¶1700000004,64,6 :: ms :: 6 7
+            timestamp,ttl,time¶1700000000,64,7¶1700000004,64,6 :: ms, column time :: 6 7
             2026-01-01 10:00:00,70.5¶2026-01-01 10:00:01,60    :: ms :: 60 70.5
             ,rtt¶0,70.5¶1,60                                   :: ms, one way :: 60 70.5
-            ,0¶0,70¶1,60                                       :: ms :: 60 70
-            0,70.5¶1,60.5¶2,65.5                               :: ms :: 60.5 65.5 70.5
+            ,0¶0,70¶1,60                                       :: ms, column 2 :: 60 70
+            0,70.5¶1,60.5¶2,65.5                               :: ms, column 2 :: 60.5 65.5 70.5
             "rtt"¶"1" 70.5¶"2" 60                              :: ms, one way :: 60 70.5
             Run 7¶# seq  rtt (us)¶1  700¶2  600¶# 3  9         :: one way :: 0.6 0.7
             Samples,2¶¶host,rtt¶a,70¶b,60                      :: ms, one way :: 60 70
@@ -95,23 +97,23 @@ class DelayListReaderTest {
             a;1,234¶b;2,345                  :: ms :: d:1: the comma in '1,234' can be a decimal mark
             987¶1.234                        :: ms :: d:2: the point in '1.234' can be a decimal mark
             a;1,5¶b;2.5                      :: ms :: d:2: '2.5' is not a number with a decimal comma
-            seq,rtt¶1,80,5¶2,70,25           :: ms :: d:2 has 3 cells where the table has 2
-            980,5¶1 080,5¶970,5¶960,5        :: ms :: d:2: '1 080' is not a number
-            seq,rtt_min,rtt_max¶1,2,3¶2,4,5  :: ms :: 'column NAME' with one of seq, rtt_min, rtt_max
-            fra,lon¶7,3¶4,5                  :: ms :: 'column NAME' with one of fra, lon
+            seq,rtt¶1,80,5¶2,70,25           :: ms, column rtt :: d:2 has 3 cells where the table has 2
+            980,5¶1 080,5¶970,5¶960,5        :: ms :: one of 1 (980 1 080 970), 2 (5 5 5)
+            seq,rtt_min,rtt_max¶1,2,3¶2,4,5  :: ms :: 'column NAME' with one of seq (1 2), rtt_min (2 4), rtt_max (3 5)
+            fra,lon¶7,3¶4,5                  :: ms :: 'column NAME' with one of fra (7 4), lon (3 5)
             seq¶1¶2¶3                        :: ms :: 'column NAME'
-            1700000000,7.5¶1700000009,6.5    :: ms :: 'column NAME' with one of 1, 2
-            7,80.5¶3,70.5¶9,60.5             :: ms :: 'column NAME' with one of 1, 2
-            1.5,0.5¶2.5,0.9¶9.5,1.0          :: ms :: 'column NAME' with one of 1, 2
+            1700000000,7.5¶1700000009,6.5    :: ms :: 'column NAME' with one of 1 (
+            7,80.5¶3,70.5¶9,60.5             :: ms :: 'column NAME' with one of 1 (
+            1.5,0.5¶2.5,0.9¶9.5,1.0          :: ms :: 'column NAME' with one of 1 (
             1.5,2.5,3.5,4.5                  :: ms :: 'column NAME'
             0,1.5,2.5¶1.5,0,3.5¶2.5,3.5,0    :: ms :: 'column NAME'
-            rtt,count¶1,500¶9,20             :: ms :: add the option 'weights count'
-            Latenz;Anzahl¶1;500¶9;20         :: ms :: add the option 'weights Anzahl'
-            1;12¶2;13¶4;11¶5;14              :: ms :: 'column NAME' with one of 1, 2
-            0.0,12.5¶0.5,13¶1.1,11¶1.4,12    :: ms :: 'column NAME' with one of 1, 2
-            0,4,¶0,7,                        :: ms :: 'column NAME' with one of 1, 2
-            uptime_ms,reply¶10,7¶20,9¶30,6   :: ms :: 'column NAME' with one of uptime_ms, reply
-            time_ms,value¶10,7¶40,9¶50,6     :: ms :: 'column NAME' with one of time_ms, value
+            rtt,count¶1,500¶9,20¶4,7            :: ms, column rtt :: add the option 'weights count'
+            Latenz;Anzahl¶1;500¶9;20¶4;7        :: ms, column Latenz :: add the option 'weights Anzahl'
+            1;12¶2;13¶4;11¶5;14              :: ms :: 'column NAME' with one of 1 (
+            0.0,12.5¶0.5,13¶1.1,11¶1.4,12    :: ms :: 'column NAME' with one of 1 (
+            0,4,¶0,7,                        :: ms :: 'column NAME' with one of 1 (
+            uptime_ms,reply¶10,7¶20,9¶30,6   :: ms :: 'column NAME' with one of uptime_ms (10 20 30), reply (7 9 6)
+            time_ms,value¶10,7¶40,9¶50,6     :: ms :: 'column NAME' with one of time_ms (10 40 50), value (7 9 6)
             seq,rtt¶1,7¶2,6¶3,6¶Somme,19     :: ms :: d:5: 'Somme' is a statistic
             host,rtt¶a,7¶b,6¶Grand Total,13  :: ms :: d:4: 'Grand Total' is a statistic
             rtt_us¶700¶600                   :: ms :: the header of d says us, but the unit given is ms
@@ -166,7 +168,7 @@ class DelayListReaderTest {
                 "min,p50,p90,max¶1,2,3,70"
             })
     void percentiles_are_weighted(String text) {
-        assertWeighted(SavedDelayFile.list(folder, text, text.contains("rtt") ? "ms, one way" : "ms"));
+        assertWeighted(SavedDelayFile.list(folder, text, "ms, one way, overflow 70ms"));
     }
 
     @Test
@@ -213,7 +215,8 @@ class DelayListReaderTest {
             text.append('\n').append(number);
         }
 
-        DelayFile file = SavedDelayFile.open(folder, "measured", text.toString().replace("\n", "\r\n") + "\r\n", "ms");
+        DelayFile file =
+                SavedDelayFile.open(folder, "measured", text.toString().replace("\n", "\r\n") + "\r\n", "ms, one way");
 
         Delay read = file.read().apply(3).links().between(0, 1);
         Delay reference = Delay.measured(nanos);

@@ -17,18 +17,15 @@ class DoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            seq,rtt_ms¶1,40¶2,44¶3,38                   :: ms                :: round trip      :: 19 20 22
-            Ping times¶delay¶40¶44¶38                   :: ms                :: one way         :: 38 40 44
-            name,value¶rtt,40¶size,9¶rtt,38             :: ms, metric rtt    :: round trip      :: 19 20
             rtt¶4¶2                                     :: 10ms              :: round trip      :: 10 20
-            latency_ms,density¶1,0.6¶2,0.3¶10,0.1       :: ms                :: weights none    :: 1 2 10
-            2¶3¶3¶9¶700                                 :: ms                :: weights none    :: 2 3 9 700
+            latency_ms,density¶1,0.6¶2,0.3¶10,0.1       :: ms, column 1                :: weights none    :: 1 2 10
             time_ms¶2¶3¶9                               :: ms                :: weights none    :: 2 3 9
             latency_ms,count¶1,600¶2,900¶10,900         :: ms, weights count :: cumulative      :: 1 2
             stat,latency_ms¶lowest,2¶worst,90¶spread,30 :: ms                :: metric all      :: 2 30 90
             delay_ms,outcome¶7,¶1000,timeout¶9,         :: ms                :: metric all      :: 7 9 1000
-            delay_ms,status¶7,200¶1000,504¶9,200        :: ms                :: metric all      :: 7 9 1000
-            latency_ms,share¶2,0.6¶10,0.3¶1,0.1         :: ms                :: weights none    :: 1 2 10
+            delay_ms,status¶7,200¶1000,504¶9,200        :: ms, column 1                :: metric all      :: 7 9 1000
+            latency_ms,share¶2,0.6¶10,0.3¶1,0.1         :: ms, column 1                :: weights none    :: 1 2 10
+            0 1 7¶0 2 9¶1 1 100¶1 2 100                 :: ms, column 3, weights none :: metric all :: 7 9 100
             delay_ms¶20¶0¶22¶0                          :: ms                :: zeros lost      :: 20 22
             delay_ms¶20¶0¶22¶0                          :: ms                :: zeros kept      :: 0 20 22
             delay_ms,count¶0,9¶20,70¶22,30              :: ms, weights count :: zeros lost      :: 20 22
@@ -51,7 +48,7 @@ class DoubtsTest {
             2¶3¶9                                              :: ms, column 1 :: 2 3 9
             seq,time_s,delay_ms¶1,0.5,2¶2,0.7,3¶3,1.4,9        :: ms           :: 2 3 9
             Half of each ping¶one_way_ms¶3¶2                   :: ms           :: 2 3
-            rtt¶6¶4                                            :: 0.5ms        :: 2 3
+            rtt¶6¶4                                            :: 0.5ms, one way :: 2 3
             delay,outcome¶7,réussi¶9,RE\u0301USSI                :: ms           :: 7 9
             host,delay¶oslo,7¶rome,9¶oslo,8                    :: ms           :: 7 8 9
             delay_ms,outcome¶7,ok¶,timeout¶9,ok                :: ms           :: 7 9
@@ -65,12 +62,10 @@ class DoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            RTT,a,b,c¶a,0,8,2¶b,6,0,4¶c,2,4,0                       :: round trip    :: 4 1 3 2 1 2
             ms,gru,zrh,nrt¶Zurich,0,7,2¶Rio,3,0,4¶Tokyo,5,6,0       :: size 3        :: 7 2 3 4 5 6
             Rio La Paz Le Mans¶La Paz 1 7 2¶Rio 3 1 4¶Le Mans 5 6 1 :: size 3        :: 7 2 3 4 5 6
             0,7,0¶7,0,4¶2,4,0                                       :: zeros kept    :: 7 0 7 4 2 4
             from,to,ms¶a,b,7¶a,b,0¶a,c,2¶b,c,4                      :: zeros lost    :: 7 2 7 4 2 4
-            from,to,ms,share¶a,b,2,0.7¶a,b,2,0.2¶a,c,3,1¶b,c,4,1    :: weights none  :: 2 3 2 4 3 4
             from,to,ms,outcome¶a,b,7,ok¶a,c,900,timeout¶b,c,4,ok    :: metric all    :: 7 900 7 4 900 4
             7,9,12¶,5,8¶,,4                                         :: diagonal none :: 7 9 7 5 9 5
             """)
@@ -85,7 +80,7 @@ class DoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            when,delay_ms¶100,5¶0,50¶200,5    :: ms                :: 'time none'
+            when,delay_ms¶100,5¶0,50¶200,5    :: ms, column 2                :: 'time none'
             time_s,delay_ms¶0,5¶0,50¶1,5      :: ms, time time_s   :: 'every 100ms'
             delay_ms¶5¶¶50¶5                  :: ms, every 1s      :: 'empty lines lost'
             """)
@@ -97,12 +92,25 @@ class DoubtsTest {
     }
 
     @Test
+    void shares_beside_the_samples_of_a_link_are_a_doubt() {
+        String text = "from,to,ms,share¶a,b,2,0.7¶a,b,2,0.2¶a,c,3,1¶b,c,4,1";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SavedDelayFile.matrix(folder, text, "column ms", 3))
+                .withMessageContaining("'weights none'");
+        assertThat(SavedDelayFile.links(SavedDelayFile.matrix(folder, text, "column ms, weights none", 3), 3))
+                .isEqualTo(SavedDelayFile.numbers("2 3 2 4 3 4"));
+    }
+
+    @Test
     void one_error_names_all_the_options_that_a_file_needs() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SavedDelayFile.list(folder, "rtt_ms¶20¶0¶22", ""))
-                .withMessage("d can mean two things: it speaks of round trips; add the option 'round trip' to halve"
-                        + " them, or 'one way'. Also, it has a delay of 0, which many tools write for a lost probe; add"
-                        + " the option 'zeros lost' or 'zeros kept'");
+                .isThrownBy(() -> SavedDelayFile.open(folder, "measured", "delay_ms¶20¶0¶22", "")
+                        .read())
+                .withMessage(
+                        "d can mean two things: it does not say whether its numbers are round trips; add the option 'round trip' to halve"
+                                + " them, or 'one way'. Also, it has a delay of 0, which many tools write for a lost probe; add"
+                                + " the option 'zeros lost' or 'zeros kept'");
     }
 
     private DelayFile.Reading stored(String form, String options) {

@@ -44,17 +44,17 @@ class GuessesTest {
             17 rtt=7.5¶12 rtt=6.5                             :: 'column NAME'
             got 7ms¶got 9ms¶a b c 8ms¶a b c 8ms               :: d:
             t=7¶t=9¶t=8¶3¶4¶5¶6                               :: 'skip 2'
-            n,rtt¶1,7¶2,9¶,16                                 :: d:4: '16' looks like the total
+            seq,rtt¶1,7¶2,9¶,16                               :: d:4: '16' looks like the total
             host,rtt¶a,7¶b,9¶c,8¶合計,24                      :: looks like the total
             host,rtt¶h1,7¶h2,9¶h3,9¶Promedio,8.33             :: looks like the total or mean
             7¶9¶8¶¶24¶8                                       :: d:5: '24' looks like the total
-            `# Histogram¶00 0¶01 412¶02 9120¶03 31`           :: 'column 1, weights 2'
-            `# latencies¶1 3¶2 412¶3 9120¶4 31`               :: 'column 1, weights 2'
-            `# Latency¶3 41¶4 912¶5 331¶6 24`                 :: 'column 1, weights 2'
-            `# Histogram (us)¶3 41¶4 912¶5 331¶6 24`          :: 'column 1, weights 2'
-            `# Histogram¶3 0.05¶4 0.60¶5 0.25¶6 0.10`         :: 'column 1, weights 2'
-            Test results¶10 70¶20 95¶30 25¶40 12              :: 'column 1, weights 2'
-            level,hits¶1,70¶2,95¶3,25¶4,12                    :: 'column 1, weights 2'
+            `# Histogram¶00 0¶01 412¶02 9120¶03 31`           :: 'weights NAME'
+            `# latencies¶1 3¶2 412¶3 9120¶4 31`               :: 'weights NAME'
+            `# Latency¶3 41¶4 912¶5 331¶6 24`                 :: 'weights NAME'
+            `# Histogram (us)¶3 41¶4 912¶5 331¶6 24`          :: 'weights NAME'
+            `# Histogram¶3 0.05¶4 0.60¶5 0.25¶6 0.10`         :: 'weights NAME'
+            Test results¶10 70¶20 95¶30 25¶40 12              :: 'weights NAME'
+            level,hits¶1,70¶2,95¶3,25¶4,12                    :: 'weights NAME'
             requests 900¶errors 3¶latency 7                   :: 'column NAME'
             1: gw 1ms¶2: core 9ms¶3: far 70ms                 :: 'column NAME'
             0.000¶1.001¶2.001¶3.003                           :: 'column NAME'
@@ -89,18 +89,18 @@ class GuessesTest {
             p1,7¶p2,9¶p3,8                                    :: ms :: 7 8 9
             seq=1 7¶seq=2 9¶seq=3 8                           :: ms :: 7 8 9
             rtt_avg 7¶rtt_avg 9                               :: ms, one way :: 7 9
-            7,64,0¶9,64,1¶8,64,0                              :: ms :: 7 8 9
+            7,64,0¶9,64,1¶8,64,0                              :: ms, column 1 :: 7 8 9
             10¶20¶30¶60                                       :: ms, weights none :: 10 20 30 60
             0¶5¶10                                            :: ms, weights none, zeros kept :: 0 5 10
             Second run, every 5 s¶rtt¶7¶9                     :: ms, one way :: 7 9
             Probes in second rack¶rtt¶7¶9                     :: ms, one way :: 7 9
-            `# rtt¶1 7¶2 9¶3 8`                               :: ms, one way :: 7 8 9
-            request latency_ms¶1 2¶2 3¶3 250¶4 2              :: ms :: 2 3 250
-            seq,value¶1,7¶2,9¶3,8                             :: ms :: 7 8 9
+            `# rtt¶1 7¶2 9¶3 8`                               :: ms, one way, column 2 :: 7 8 9
+            request latency_ms¶1 2¶2 3¶3 250¶4 2              :: ms, column 2 :: 2 3 250
+            seq,value¶1,7¶2,9¶3,8                             :: ms, column 2 :: 7 8 9
             `# Histogram¶00 0¶01 412¶02 912¶03 0`             :: ms, column 1, weights 2 :: 1 2
             7¶9¶8¶24                                          :: ms, column 1 :: 7 8 9 24
             500, 71, 1¶1003, 75, 1¶500, 69, 1                 :: ms, column 2 :: 69 71 75
-            percentile,ms¶p5,2¶p20,3¶p50,7                    :: ms :: 2 3 7
+            percentile,ms¶p5,2¶p20,3¶p50,7                    :: ms, overflow 7ms :: 2 3 7
             """)
     void labels_and_options_leave_no_doubt(String text, String options, String millis) {
         assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, text, options))
@@ -141,14 +141,14 @@ class GuessesTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", textBlock = """
-            latency_ms,density¶2,0.7¶4,0.29¶1000,0.01      :: ms :: the delays are sorted beside the unused column density
-            latency_ms,requests¶1,70¶2,25¶5,4              :: ms :: the delays are sorted beside the unused column requests
-            rtt,share¶1,0.5¶2,0.4¶9,0.1                    :: ms :: the delays are sorted beside the unused column share
+            latency_ms,density¶2,0.7¶4,0.29¶1000,0.01      :: ms, column 1 :: the delays are sorted beside the unused column density
+            latency_ms,requests¶1,70¶2,25¶5,4              :: ms, column 1 :: the delays are sorted beside the unused column requests
+            rtt,share¶1,0.5¶2,0.4¶9,0.1                    :: ms, column 1 :: the delays are sorted beside the unused column share
             Anteil;Latenz¶1%;9¶9%;4¶2%;2                   :: ms :: the delays are sorted beside the unused column Anteil
-            1ms,70¶2ms,25¶4ms,5                            :: ms :: the delays are sorted beside the unused column 2
+            1ms,70¶2ms,25¶4ms,5                            :: ms, column 1 :: the delays are sorted beside the unused column 2
             rtt,a,b¶1,5,3¶2,4,1                            :: ms, column rtt :: beside the unused columns a, b
-            job,le,rtt_bucket¶a,2,7¶a,4,9¶b,2,3¶b,4,5      :: ms :: the header names buckets beside the unused column le
-            bucket_ms,value¶16,100¶2,70¶4,99               :: ms :: the header names buckets beside the unused column value
+            job,le,rtt_bucket¶a,2,7¶a,4,9¶b,2,3¶b,4,5      :: ms, column 3 :: the header names buckets beside the unused column le
+            bucket_ms,value¶16,100¶2,70¶4,99               :: ms, column 1 :: the header names buckets beside the unused column value
             rtt,ccdf¶2,0.3¶4,0.01¶8,0                      :: ms, weights ccdf :: a complementary CDF has no weights
             """)
     void a_table_that_may_be_a_histogram_is_refused(String text, String options, String doubt) {
@@ -160,10 +160,10 @@ class GuessesTest {
             rtt¶1¶2¶9                               :: ms
             host,rtt¶a,1¶b,2¶c,9                    :: ms
             seq,rtt¶1,5¶2,5¶3,5                     :: ms
-            bucket,rtt_ms¶1,4¶2,7¶3,5               :: ms
+            bucket,rtt_ms¶1,4¶2,7¶3,5               :: ms, column 2
             rtt,density¶2,0.7¶4,0.29¶1000,0.01      :: ms, weights density
             rtt,n¶1,5¶2,70¶3,20¶4,21                :: ms, weights n
-            rtt,count¶1,500¶9,20                    :: ms, weights none
+            rtt,count¶1,500¶9,20                    :: ms, weights none, column 1
             """)
     void other_tables_are_read(String text, String options) {
         assertThat(SavedDelayFile.list(folder, text, options + ", one way").summary())
@@ -199,7 +199,7 @@ class GuessesTest {
     }
 
     private Faults.Sender traced(String options, long seed) {
-        Links links = SavedDelayFile.open(folder, "trace", "7¶3¶9", options)
+        Links links = SavedDelayFile.open(folder, "trace", "7¶3¶9", options + ", one way")
                 .read()
                 .apply(3)
                 .links();

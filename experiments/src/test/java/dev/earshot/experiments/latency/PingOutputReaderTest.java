@@ -42,8 +42,8 @@ class PingOutputReaderTest {
 
         assertThat(SavedDelayFile.shares(reading)).containsOnlyKeys(2.0, 4.0);
         assertThat(reading.summary())
-                .isEqualTo("2 pings of h, round trips halved to one way, 2 to 4 ms; 1 lost and left out, which 'loss'"
-                        + " can model" + (text.contains("DUP") ? "; 1 duplicate left out" : ""));
+                .isEqualTo("2 pings of h, round trips halved to one way, 2 to 4 ms; 1 lost and left out"
+                        + (text.contains("DUP") ? "; 1 duplicate left out" : ""));
     }
 
     @Test

@@ -39,9 +39,23 @@ final class SavedDelayFile {
         return read(folder, "matrix", text, options, n);
     }
 
+    /** Answers the question for the direction, if it is asked, with {@code one way}. {@link DirectionTest} has that question. */
+    private static DelayFile.Reading oneWayIfAsked(Path folder, String form, String text, String options, int n) {
+        try {
+            return open(folder, form, text, options).read().apply(n);
+        } catch (IllegalArgumentException e) {
+            if (!String.valueOf(e.getMessage()).contains("whether its numbers are round trips")) {
+                throw e;
+            }
+            return open(folder, form, text, options.isEmpty() ? "one way" : options + ", one way")
+                    .read()
+                    .apply(n);
+        }
+    }
+
     /** Also checks, for every file of the tests, that the printed options give the same reading. */
     static DelayFile.Reading read(Path folder, String form, String text, String options, int n) {
-        DelayFile.Reading reading = open(folder, form, text, options).read().apply(n);
+        DelayFile.Reading reading = oneWayIfAsked(folder, form, text, options, n);
         DelayFile.Reading again;
         try {
             again = open(folder, form, text, reading.options()).read().apply(n);

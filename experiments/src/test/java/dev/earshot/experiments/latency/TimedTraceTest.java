@@ -70,23 +70,23 @@ class TimedTraceTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             7¶7¶3¶9                                  :: ms, every 100ms              :: again after 0.4 s
-            14¶NaN¶6¶18                              :: ms, every 0,1 s, round trip  :: 1 row without a value
-            seq,rtt¶1,¶2,7¶3,3¶4,9                   :: ms, every 100ms, one way     :: 1 row without a value
+            14¶NaN¶6¶18                              :: ms, every 0,1 s, round trip, lost ignored  :: 1 row without a value
+            seq,rtt¶1,¶2,7¶3,3¶4,9                   :: ms, every 100ms, one way, lost ignored     :: 1 row without a value
             0,7¶2,3¶3,9                              :: ms, time 1, times in 100ms   :: again after 0.4 s
             t_s,value¶0,7¶200,3¶300,9                :: ms, time t_s, times in ms    :: again after 0.4 s
-            t_ms,rtt¶0,lost¶50,7¶200,3¶300,9¶,n/a    :: ms, time t_ms, one way       :: 2 rows without a value
-            t_ms,rtt¶0,7¶200,3¶300,9¶350,            :: ms, time t_ms, one way       :: again after 0.4 s
+            t_ms,rtt¶0,lost¶50,7¶200,3¶300,9¶,n/a    :: ms, time t_ms, one way, lost ignored       :: 2 rows without a value
+            t_ms,rtt¶0,7¶200,3¶300,9¶350,            :: ms, time t_ms, one way, lost ignored       :: again after 0.4 s
             t_ms,rtt¶300,9¶200,3¶0,7                 :: ms, time t_ms, one way       :: 3 delays
-            t_ms,rtt¶0,7¶200,3¶200,3¶200,¶300,9      :: ms, time t_ms, one way       :: 4 delays
+            t_ms,rtt¶0,7¶200,3¶200,3¶200,¶300,9      :: ms, time t_ms, one way, lost ignored       :: 4 delays
             t_ms,metric,value¶0,a,7¶0,b,1¶200,a,3¶300,a,9 :: ms, time t_ms, metric a :: 1 row of other metrics
-            rtt_ms¶7¶NaN¶""¶3¶9                      :: ms, one way, every 100ms, empty lines skipped :: 3 delays
-            delay_ms¶7¶¶3¶9                                :: every 100ms, empty lines lost :: 3 delays
-            delay_ms¶7¶0¶3¶9                               :: every 100ms, zeros lost :: 1 row without a value
-            h : 14 - 6 18                            :: every 100ms                  :: 1 lost
-            h: icmp_seq=65534 time=14 ms¶h: icmp_seq=0 time=6 ms¶h: icmp_seq=1 time=18 ms :: every 100ms :: 3 pings
-            h: icmp_seq=1 time=14 ms¶Request timeout for icmp_seq 2¶h: icmp_seq=4 time=18 ms¶h: icmp_seq=3 time=6 ms :: every 100ms :: 3 pings
-            Reply from h: time=14ms¶Request timed out.¶Reply from h: time=6ms¶Reply from h: time=18ms :: every 100ms :: 1 lost
-            h : [0], 64 bytes, 14 ms¶h : [1], timed out¶h : [2], 64 bytes, 6 ms¶h : [3], 64 bytes, 18 ms :: every 100ms :: 1 lost
+            rtt_ms¶7¶NaN¶""¶3¶9                      :: ms, one way, every 100ms, empty lines skipped, lost ignored :: 3 delays
+            delay_ms¶7¶¶3¶9                                :: every 100ms, empty lines lost, lost ignored :: 3 delays
+            delay_ms¶7¶0¶3¶9                               :: every 100ms, zeros lost, lost ignored :: 1 row without a value
+            h : 14 - 6 18                            :: every 100ms, lost ignored                  :: 1 lost
+            h: icmp_seq=65534 time=14 ms¶h: icmp_seq=0 time=6 ms¶h: icmp_seq=1 time=18 ms :: every 100ms, lost ignored :: 3 pings
+            h: icmp_seq=1 time=14 ms¶Request timeout for icmp_seq 2¶h: icmp_seq=4 time=18 ms¶h: icmp_seq=3 time=6 ms :: every 100ms, lost ignored :: 3 pings
+            Reply from h: time=14ms¶Request timed out.¶Reply from h: time=6ms¶Reply from h: time=18ms :: every 100ms, lost ignored :: 1 lost
+            h : [0], 64 bytes, 14 ms¶h : [1], timed out¶h : [2], 64 bytes, 6 ms¶h : [3], 64 bytes, 18 ms :: every 100ms, lost ignored :: 1 lost
             [1767225600.1] h: seq=1 time=14 ms¶[1767225600.3] h: seq=2 time=6 ms¶[1767225600.4] h: seq=3 time=18 ms :: time 1 :: 3 pings
             """)
     void a_message_gets_the_delay_that_is_in_force(String text, String options, String remark) {

@@ -88,8 +88,9 @@ class OriginsTest {
     private List<Run> run(int repetitions) throws Exception {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
-            String text = "protocol: Own\nn: 1\ndelay: measured(delays.csv, us)\ntimeout: class:Policy\nengine: akka\n"
-                    + "repetitions: " + repetitions + "\n";
+            String text =
+                    "protocol: Own\nn: 1\ndelay: measured(delays.csv, us, one way)\ntimeout: class:Policy\nengine: akka\n"
+                            + "repetitions: " + repetitions + "\n";
             Experiment experiment = Experiment.of(
                     ExperimentFile.read("x.yaml", text),
                     (name, n) -> Protocol.of(loaded(loader, name), Map.of()),
@@ -125,7 +126,7 @@ class OriginsTest {
         write(POLICY.replace("1_000_000_000", "2_000_000_000"), PROTOCOL, "5");
         assertOther("class:Policy");
         write(POLICY, PROTOCOL, "6");
-        assertOther("measured(delays.csv, us)");
+        assertOther("measured(delays.csv, us, one way)");
     }
 
     private void assertOther(String changed) {

@@ -101,8 +101,7 @@ class ArchiveTest {
         assertThat(prefix.resolve("share/bash-completion/completions/earshot"))
                 .content()
                 .contains("complete -F _complete_earshot");
-        assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt")
-                        .map(prefix.resolve("lib/earshot/licenses")::resolve))
+        assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt").map(prefix.resolve("lib/earshot/licenses")::resolve))
                 .allMatch(Files::isRegularFile);
         assertThat(prefix.resolve("share/doc/earshot/docs/start/tutorial.md")).isNotEmptyFile();
         for (String module : List.of(

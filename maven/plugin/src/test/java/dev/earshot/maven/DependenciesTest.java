@@ -30,13 +30,7 @@ class DependenciesTest {
                                 .negate())
                         .map(jar -> jar.replaceFirst("-[0-9.]+jar$", "")))
                 .containsExactlyInAnyOrder(
-                        "asm",
-                        "asm-tree",
-                        "jackson-core",
-                        "jspecify",
-                        "picocli",
-                        "turnkey-support",
-                        "z3-turnkey");
+                        "asm", "asm-tree", "jackson-core", "jspecify", "picocli", "turnkey-support", "z3-turnkey");
     }
 
     @Test

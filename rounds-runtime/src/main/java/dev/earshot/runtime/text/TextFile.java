@@ -55,7 +55,8 @@ public final class TextFile {
 
     /** The whole text of a file of at most this many bytes, without a byte order mark. */
     public static String read(Path file, int maxBytes) {
-        try (Reader reader = open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes)).reader()) {
+        try (Reader reader = open(file, file.toString(), new Limits(maxBytes, maxBytes, maxBytes))
+                .reader()) {
             StringWriter all = new StringWriter();
             reader.transferTo(all);
             return all.toString();
@@ -180,7 +181,8 @@ public final class TextFile {
                                 new NotTextException());
                     } else if (c == EncodedText.MALFORMED) {
                         throw new IllegalArgumentException(
-                                "'" + name + "' cannot be read: " + EncodedText.refusal(count + 1), new NotTextException());
+                                "'" + name + "' cannot be read: " + EncodedText.refusal(count + 1),
+                                new NotTextException());
                     } else if (c == '\r' || c == '\n') {
                         long at = position + i;
                         checkLine(count, at - lineStart, limits);

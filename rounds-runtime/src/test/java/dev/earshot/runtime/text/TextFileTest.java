@@ -1,10 +1,10 @@
 package dev.earshot.runtime.text;
 
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import dev.earshot.specs.engine.encoding.EncodedText;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.earshot.specs.engine.encoding.EncodedText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

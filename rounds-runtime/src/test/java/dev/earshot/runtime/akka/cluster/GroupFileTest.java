@@ -129,8 +129,7 @@ class GroupFileTest {
     void a_journal_in_a_folder_with_a_garbled_name_stays_in_use() throws IOException {
         assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names have ASCII only");
         write("K\uFFFDln/p0/journal", "promises");
-        Path file = Files.writeString(
-                folder.resolve("group.conf"), GROUP + "journal = Köln");
+        Path file = Files.writeString(folder.resolve("group.conf"), GROUP + "journal = Köln");
 
         assertThat(GroupConfig.read(file, warnings::add).journal()).contains(folder.resolve("K\uFFFDln"));
         assertThat(warnings).hasSize(1);

@@ -31,7 +31,9 @@ public final class EncodedText {
                 head.startsWith("feff") || head.startsWith("fffe") ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         return new InputStreamReader(
                 in,
-                charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith(String.valueOf(MALFORMED)));
+                charset.newDecoder()
+                        .onMalformedInput(CodingErrorAction.REPLACE)
+                        .replaceWith(String.valueOf(MALFORMED)));
     }
 
     /**
@@ -43,7 +45,8 @@ public final class EncodedText {
         String text = whole(bytes);
         int malformed = text.indexOf(MALFORMED);
         if (malformed >= 0) {
-            throw new IOException(refusal(text.substring(0, malformed + 1).lines().count()));
+            throw new IOException(
+                    refusal(text.substring(0, malformed + 1).lines().count()));
         }
         return text;
     }
