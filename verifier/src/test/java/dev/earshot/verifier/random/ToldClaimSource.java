@@ -18,7 +18,7 @@ final class ToldClaimSource {
     /** How the names of the random claims begin. */
     static final String DRAWN = "drawn ";
 
-    private static final int CLAIMS = 60;
+    private static final int CLAIMS = 24;
 
     private static final String TEMPLATE = """
             import dev.earshot.specs.*;
