@@ -193,11 +193,16 @@ class LaggingClaimsTest {
                             p -> !p.has() || p.paid().get().equals(p.paid().get())));
             spec.lemma(
                     "heard", (before, after) -> before.forAll(p -> !after.at(p).has() || before.heard(p, p)));
+            spec.invariant("overflow", g -> g.forAll(p -> !p.has() || p.bid + 1 > p.bid));
             spec.termination("goal").then("done", g -> g.forAll(p -> p.has() && p.done));
 
             spec.property("the result alone", g -> g.forAll(p -> p.output().orElse(7) == 7));
             spec.invariant(
                     "a constant", g -> g.forAll(p -> p.limit > 0 || p.output().orElse(7) == 7));
+            spec.invariant(
+                    "a sum",
+                    g -> g.forAll(
+                            p -> !p.has() || p.limit > 9 || p.limit + p.output().get() < 20));
             spec.invariant("the group", g -> g.forAll(p -> !p.has() || g.exists(q -> q.done)));
         };
 
@@ -211,6 +216,7 @@ class LaggingClaimsTest {
                         "alias", DONE,
                         "counts", DONE,
                         "side condition", DONE,
+                        "overflow", "the field bid",
                         "heard", "who is heard of",
                         "goal", DONE));
     }

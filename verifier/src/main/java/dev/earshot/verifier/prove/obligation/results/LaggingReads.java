@@ -2,8 +2,11 @@ package dev.earshot.verifier.prove.obligation.results;
 
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.IntegerRange;
+import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
@@ -15,8 +18,10 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -66,15 +71,16 @@ final class LaggingReads {
      * @param isKeptInAnyState whether the claim alone implies that it holds once results are told
      */
     Optional<String> first(GuidedClaim claim, boolean isGoal, BooleanSupplier isKeptInAnyState) {
-        if (!OutputReading.isRedirected(claim) && !output.askingForResult().contains(claim.name())) {
+        List<Term> terms = claim.at().stream()
+                .flatMap(at -> Stream.of(at.formula(), withoutTypeBounds(ResultProofs.sideConditions(at))))
+                .toList();
+        if (terms.stream().noneMatch(OutputReading::isRedirected)
+                && !output.askingForResult().contains(claim.name())) {
             return Optional.empty();
         }
         if (output.askingForRound().contains(claim.name()) || isOnlyOfOpening(claim)) {
             return Optional.of(ROUND);
         }
-        List<Term> terms = claim.at().stream()
-                .flatMap(at -> Stream.of(at.formula(), ResultProofs.sideConditions(at)))
-                .toList();
         List<Apply> reads = changingReads(terms);
         Set<Term> told = new HashSet<>();
         terms.forEach(term -> told.addAll(OutputComparisons.owners(term, SOURCES)));
@@ -92,6 +98,30 @@ final class LaggingReads {
                 .map(this::words)
                 .or(() -> isOfSomeSteps(claim) ? Optional.of(ROUND) : Optional.empty())
                 .filter(any -> !isKeptInAnyState.getAsBoolean());
+    }
+
+    /** A condition against overflow assumes that every field fits its type, whether or not the claim reads that field. */
+    private static Term withoutTypeBounds(Term condition) {
+        Map<Term, Term> bounds = new HashMap<>();
+        Rewriting.visit(condition, part -> {
+            if (part instanceof Apply read
+                    && read.symbol() instanceof Function
+                    && read.sort().equals(Sort.INT)) {
+                typeBounds(read).forEach(bound -> {
+                    bounds.put(bound, Literal.TRUE);
+                    bounds.put(Terms.not(bound), Literal.FALSE);
+                });
+            }
+        });
+        return Rewriting.rewrite(condition, part -> bounds.getOrDefault(part, part));
+    }
+
+    private static Stream<Term> typeBounds(Term value) {
+        return Stream.of(int.class, short.class, byte.class)
+                .map(IntegerRange::ofType)
+                .flatMap(range -> Stream.of(
+                        Terms.le(Terms.integer(range.low().longValueExact()), value),
+                        Terms.le(value, Terms.integer(range.high().longValueExact()))));
     }
 
     /** A process may be told in an opening round, when its teller has long left the opening. */
