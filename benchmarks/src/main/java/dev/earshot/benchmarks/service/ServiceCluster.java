@@ -129,6 +129,8 @@ abstract class ServiceCluster implements AutoCloseable {
                         "p" + member,
                         "--port",
                         "" + port(member, true),
+                        // the members of etcd talk without TLS too
+                        "--insecure",
                         "--first-start=" + !LogInternals.hasStore(GroupConfig.read(file), "p" + member));
             }
 
