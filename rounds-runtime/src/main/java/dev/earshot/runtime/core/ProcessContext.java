@@ -31,6 +31,7 @@ import dev.earshot.specs.lockstep.OrderedUpdates;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongToIntFunction;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -111,6 +112,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     ObjIntConsumer<Object> messageCheck;
 
     private final Context site;
+    private LongToIntFunction firstCoordinators = instance -> 0;
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
         this.site = site;
@@ -295,6 +297,16 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Checks each message, with its round, when it is made. */
     public void checkMessages(ObjIntConsumer<Object> check) {
         messageCheck = check;
+    }
+
+    /** Gives the index of the first coordinator of each instance. All processes must have the same, so only a simulation may call this. */
+    public void coordinateFrom(LongToIntFunction byInstance) {
+        firstCoordinators = byInstance;
+    }
+
+    /** The index of the process with which the turns of this instance begin. */
+    public int firstCoordinator(long instance) {
+        return firstCoordinators.applyAsInt(instance);
     }
 
     /** How rounds are run. */

@@ -58,21 +58,32 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     private record Original(int round, Pid sender) {}
 
     private final SeededCoins coins;
+    private final CoordinatorTurns turns;
 
     /** The originals of altered messages; null while there is none. */
     private Map<Original, Object> originals;
 
     RoundMachine(ProcessContext<P> context, Effects effects, SeededCoins.Listener tosses) {
-        this(new SeededCoins(tosses, context.script == null ? null : context.script.coins()), context, effects);
+        this(
+                new SeededCoins(tosses, context.script == null ? null : context.script.coins()),
+                new CoordinatorTurns(context.coordinators, context.n),
+                context,
+                effects);
     }
 
-    private RoundMachine(SeededCoins coins, ProcessContext<P> context, Effects effects) {
-        super(context, effects, context.protocol.host(context.n, context.self, context.coordinators, coins));
+    private RoundMachine(SeededCoins coins, CoordinatorTurns turns, ProcessContext<P> context, Effects effects) {
+        super(context, effects, context.protocol.host(context.n, context.self, turns, coins));
+        this.turns = turns;
         this.coins = coins;
         if (context.isMeasured) {
             host.recordTo(context.model);
         }
         timing.askFor(host.process(), context.model);
+    }
+
+    /** The turns of its coordinators begin with this process. Call it before the machine starts or resumes. */
+    public void coordinateFrom(int process) {
+        turns.beginWith(process);
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.earshot.runtime.policy.Closing;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
-import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 
 /** Whether what was heard in the current round lets it close. All instances of a process share one. */
@@ -14,7 +13,6 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
     private final int n;
     private final int needed;
     private final int self;
-    private final Coordinators coordinators;
     private final Script script;
     private final Silence silence;
 
@@ -24,7 +22,6 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
         this.n = context.n;
         this.needed = context.policy.closing().needed(context.n);
         this.self = context.self.index();
-        this.coordinators = context.coordinators;
         this.script = context.script;
         this.silence = context.silence;
     }
@@ -61,7 +58,7 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
         }
         boolean lead = false;
         if (rule == Closing.Rule.COORDINATOR) {
-            Pid coordinator = coordinators.of(host.process().phase());
+            Pid coordinator = host.process().rotating(host.process().phase());
             lead = coordinator.index() == self;
             if (!lead && inbox.mailbox().has(coordinator)) {
                 return true;

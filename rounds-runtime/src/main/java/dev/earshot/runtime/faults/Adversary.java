@@ -35,12 +35,14 @@ public record Adversary(long delay, int phases, Lies lies) {
 
     /**
      * Whether it turns against a message of the phase between these two; the phase is negative if the message has none.
+     *
+     * @param first the index of the coordinator of phase 0
      */
-    boolean isAgainst(int from, int to, int phase, int n) {
+    boolean isAgainst(int from, int to, int phase, int first, int n) {
         if (delay == 0 || phase < 0 || phase >= phases) {
             return false;
         }
-        int coordinator = phase % n;
+        int coordinator = (phase % n + first) % n;
         return coordinator == from || coordinator == to;
     }
 }

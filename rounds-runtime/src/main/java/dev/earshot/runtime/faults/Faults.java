@@ -305,6 +305,16 @@ public final class Faults {
          * @param now when it is sent
          */
         public long fate(int to, int phase, long now) {
+            return fate(to, phase, 0, now);
+        }
+
+        /**
+         * The same in an instance whose coordinators take turns from the process with the index {@code first} on.
+         *
+         * @hidden
+         */
+        @Internal
+        public long fate(int to, int phase, int first, long now) {
             if (alignment != null) {
                 random = alignment.copy();
             }
@@ -318,7 +328,7 @@ public final class Faults {
             }
             long nanos = 0;
             Adversary adversary = network.adversary();
-            if (adversary.isAgainst(from, to, phase, n)) {
+            if (adversary.isAgainst(from, to, phase, first, n)) {
                 if (adversary.delay() == LOST) {
                     return LOST;
                 }

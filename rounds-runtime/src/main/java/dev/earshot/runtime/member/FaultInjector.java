@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.NullMessage;
+import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.model.MessageMeter;
 import dev.earshot.runtime.model.ModelContext;
@@ -9,7 +10,6 @@ import dev.earshot.runtime.policy.SynchroniserSignal;
 import dev.earshot.runtime.progress.PaceReport;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -42,6 +42,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
             @Nullable Object payload) {}
 
     private final Faults.Sender faults;
+    private final ProcessContext<P> context;
     private final RoundOrder order;
     private final double rate;
     private final long skew;
@@ -64,9 +65,10 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
     private long released = Long.MIN_VALUE;
 
     /** See {@link MemberMachine.Builder#syncTime} and {@link MemberMachine.Builder#overseen}. */
-    FaultInjector(Faults.Sender faults, Protocol<P> protocol, @Nullable LongSupplier syncNanos, boolean overseen) {
+    FaultInjector(Faults.Sender faults, ProcessContext<P> context, @Nullable LongSupplier syncNanos, boolean overseen) {
         this.faults = faults;
-        this.order = protocol.roundOrder();
+        this.order = context.protocol().roundOrder();
+        this.context = context;
         this.rate = faults.rate();
         this.skew = faults.skew();
         this.computing = faults.computing();
@@ -233,7 +235,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements MemberInterce
         faults.align(to, kind, number, round);
         int copies = faults.repeats() ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
-            long fate = faults.fate(to, phase, now);
+            long fate = faults.fate(to, phase, context.firstCoordinator(number), now);
             if (fate != Faults.Sender.LOST) {
                 outbox.to(to).addDelayed(kind, number, round, payload, fate);
             }

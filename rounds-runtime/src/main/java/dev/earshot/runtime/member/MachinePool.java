@@ -32,6 +32,7 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
             it = new LiveInstance<>();
             it.machine = observed ? context.machine(effects, instance.observer()) : context.machine(effects);
         }
+        it.machine.coordinateFrom(context.firstCoordinator(number));
         it.number = number;
         it.instance = instance;
         return it;

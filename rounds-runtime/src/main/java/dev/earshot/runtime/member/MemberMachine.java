@@ -211,7 +211,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             }
             return new FaultInjector<>(
                     faults == null ? Faults.seeded(0).from(context.self(), context.n()) : faults,
-                    context.protocol(),
+                    context,
                     syncNanos,
                     overseen);
         }

@@ -57,7 +57,12 @@ public final class CutWalker<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the code of {@code init} throws
      */
     public DeferredWatch<P> watch(List<Object> inputs) {
-        return new DeferredWatch<>(protocol, inputs, this);
+        return watch(inputs, Pid.of(0));
+    }
+
+    /** The same for an instance whose coordinators take turns from this process on. */
+    public DeferredWatch<P> watch(List<Object> inputs, Pid firstCoordinator) {
+        return new DeferredWatch<>(protocol, inputs, this, firstCoordinator.index());
     }
 
     /** The initial cut; empty if an instance with these inputs needs a {@link CutWatch}. */

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.monitor;
 
 import dev.earshot.runtime.core.Cause;
+import dev.earshot.runtime.core.CoordinatorTurns;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.Ahead.Done;
@@ -11,7 +12,6 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
-import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
@@ -60,6 +60,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
     private final List<Object> inputs;
     private final Consumer<BrokenRun> onBroken;
     private final ClaimWatch<P> claims;
+    private final CoordinatorTurns coordinators;
 
     private final FactFinder<P> facts;
 
@@ -96,15 +97,21 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
      * @throws ProtocolException if the code of {@code init} throws: there is no initial cut then
      */
     public CutWatch(Protocol<P> protocol, List<?> inputs, Consumer<BrokenRun> onBroken) {
-        this(protocol, inputs, onBroken, FactFinder.Scope.ASSUMPTIONS);
+        this(protocol, inputs, onBroken, FactFinder.Scope.ASSUMPTIONS, 0);
     }
 
-    private CutWatch(Protocol<P> protocol, List<?> inputs, Consumer<BrokenRun> onBroken, FactFinder.Scope scope) {
+    private CutWatch(
+            Protocol<P> protocol,
+            List<?> inputs,
+            Consumer<BrokenRun> onBroken,
+            FactFinder.Scope scope,
+            int firstCoordinator) {
         this.protocol = protocol;
         this.inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
         this.onBroken = onBroken;
         this.claims = new ClaimWatch<>(protocol);
-        this.facts = new FactFinder<>(protocol, inputs.size(), scope);
+        this.facts = new FactFinder<>(protocol, inputs.size(), scope, firstCoordinator);
+        this.coordinators = new CoordinatorTurns(inputs.size(), firstCoordinator);
         this.ahead = new Ahead(inputs.size());
         start();
         coins.forEach(toss -> awaited = awaited.with(toss.process()));
@@ -112,7 +119,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
     }
 
     private void start() {
-        cut = Lockstep.start(protocol, inputs, Coordinators.rotating(inputs.size()), this::toss);
+        cut = Lockstep.start(protocol, inputs, coordinators, this::toss);
         likeness = new Likeness<>(protocol, cut);
     }
 
@@ -151,7 +158,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
 
     /** A watch that also evaluates predicates on each round, for {@link #facts}. */
     public static <P extends RoundProcess<?, ?>> CutWatch<P> asking(Protocol<P> protocol, List<?> inputs) {
-        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.OWN_CONDITIONS);
+        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.OWN_CONDITIONS, 0);
     }
 
     /**
@@ -162,7 +169,13 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
      */
     @Internal
     public static <P extends RoundProcess<?, ?>> CutWatch<P> ofStudy(Protocol<P> protocol, List<?> inputs) {
-        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.GENERAL_PREDICATES);
+        return ofStudy(protocol, inputs, 0);
+    }
+
+    /** The same for an instance whose coordinators take turns from the process with this index on. */
+    static <P extends RoundProcess<?, ?>> CutWatch<P> ofStudy(
+            Protocol<P> protocol, List<?> inputs, int firstCoordinator) {
+        return new CutWatch<>(protocol, inputs, run -> {}, FactFinder.Scope.GENERAL_PREDICATES, firstCoordinator);
     }
 
     /** An asking one that has seen the whole of this run. */
@@ -485,7 +498,8 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements InstanceWat
     }
 
     private Schedule observed() {
-        return new Schedule(protocol.type().getName(), protocol.parameters(), inputs, List.of(), coins, rounds);
+        return new Schedule(
+                protocol.type().getName(), protocol.parameters(), inputs, coordinators.recorded(), coins, rounds);
     }
 
     /** The round whose start is the last cut checked. */

@@ -10,6 +10,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -41,14 +42,15 @@ public final class DeferredWatch<P extends RoundProcess<?, ?>> implements Instan
     /** Null unless the walker has passed the instance. */
     private CutWalker.@Nullable Path path;
 
-    DeferredWatch(Protocol<P> protocol, List<Object> inputs, CutWalker<P> walker) {
+    DeferredWatch(Protocol<P> protocol, List<Object> inputs, CutWalker<P> walker, int firstCoordinator) {
         this.protocol = protocol;
         this.inputs = inputs;
         this.walker = walker;
         this.logs = new ProcessLog[inputs.size()];
         Arrays.setAll(logs, any -> new ProcessLog());
-        if (walker.start(inputs).isEmpty()) {
-            reference = CutWatch.ofStudy(protocol, inputs);
+        // the walker knows only the turns from p0 on
+        if (firstCoordinator != 0 || walker.start(inputs).isEmpty()) {
+            reference = CutWatch.ofStudy(protocol, inputs, firstCoordinator);
         }
     }
 
@@ -136,6 +138,17 @@ public final class DeferredWatch<P extends RoundProcess<?, ?>> implements Instan
     /** What a study counts of the finished instance. */
     public RoundTally tally() {
         return path == null ? new RoundTally(reference().facts()) : new RoundTally(protocol, path);
+    }
+
+    /** The first good phases of this termination that the finished instance saw to their end. */
+    public Optional<GoodPhaseWatch.Span> goodPhases(String termination) {
+        if (path != null) {
+            return path.last().firstGoodPhases(termination);
+        }
+        return reference().facts().goodPhases().stream()
+                .filter(facts -> facts.name().equals(termination))
+                .findFirst()
+                .flatMap(GoodPhaseFacts::good);
     }
 
     /** Whether the walker has passed the finished instance, so that no {@link CutWatch} was needed. */

@@ -38,6 +38,7 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
 
     private final Protocol<P> protocol;
     private final int n;
+    private final int firstCoordinator;
     private final int kinds;
     private final Scope scope;
     private final List<Assumption<P>> assumptions;
@@ -52,7 +53,8 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
     private final GoodPhaseWatch<P> goodPhases;
     private RunFacts.Broken broken;
 
-    FactFinder(Protocol<P> protocol, int n, Scope scope) {
+    FactFinder(Protocol<P> protocol, int n, Scope scope, int firstCoordinator) {
+        this.firstCoordinator = firstCoordinator;
         this.protocol = protocol;
         this.n = n;
         this.kinds = protocol.rounds().size();
@@ -119,9 +121,9 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
             return;
         }
         List<String> held = new ArrayList<>();
-        int phase = run.before().phase();
+        int turn = run.before().phase() + firstCoordinator;
         for (GeneralPredicate predicate : GENERAL) {
-            if (predicate.holds(heard, phase)) {
+            if (predicate.holds(heard, turn)) {
                 generalCounts[predicate.ordinal()]++;
                 held.add(predicate.word);
             }

@@ -27,8 +27,8 @@ enum GeneralPredicate {
         this.word = word;
     }
 
-    /** Whether it holds of a round of this phase. */
-    boolean holds(HeardOfSets sets, int phase) {
+    /** Whether it holds of a round in this turn of the coordinators, counted from that of p0. */
+    boolean holds(HeardOfSets sets, int turn) {
         int n = sets.n();
         return switch (this) {
             case NON_EMPTY -> fewestHeard(sets) > 0;
@@ -38,15 +38,15 @@ enum GeneralPredicate {
             case NON_EMPTY_KERNEL -> !sets.kernel().isEmpty();
             case UNIFORM -> count(sets, sets.of(Pid.of(0))::equals) == n;
             case COMPLETE -> fewestHeard(sets) == n;
-            case COORDINATOR -> 2 * count(sets, set -> set.contains(phase % n)) > n;
+            case COORDINATOR -> 2 * count(sets, set -> set.contains(turn % n)) > n;
         };
     }
 
-    /** Those that hold of a round of this phase, each as the bit of its ordinal. */
-    static int held(HeardOfSets sets, int phase) {
+    /** Those that hold of a round in this turn, each as the bit of its ordinal. */
+    static int held(HeardOfSets sets, int turn) {
         int held = 0;
         for (GeneralPredicate predicate : values()) {
-            held |= predicate.holds(sets, phase) ? 1 << predicate.ordinal() : 0;
+            held |= predicate.holds(sets, turn) ? 1 << predicate.ordinal() : 0;
         }
         return held;
     }

@@ -25,7 +25,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -77,6 +79,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private final boolean[] isTouched;
     private int touchedCount;
     private final Deque<Long> over = new ArrayDeque<>();
+    /** Of the instances that are not over, and do not begin with p0. */
+    private final Map<Long, Integer> firstCoordinators = new HashMap<>();
     /** Null without journals. */
     private final CrashRecoveryState<P> recovery;
     /** The machines that restarts have replaced: their number, and what they had counted. */
@@ -150,7 +154,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         for (int p = 0; p < n; p++) {
             int self = p;
             senders.add(faults.from(Pid.of(p), n));
-            contexts.add(ProcessContext.of(protocol, senders.get(p).site(), policy));
+            contexts.add(context(p));
             transports.add(through.apply((to, batch) -> post(self, to, batch)));
         }
         Journals journals = faults.journals().orElse(null);
@@ -161,6 +165,13 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         if (RuleSet.of(policy).suspects()) {
             suspectAfter(RuleSet.SILENCE);
         }
+    }
+
+    private ProcessContext<P> context(int process) {
+        ProcessContext<P> context =
+                ProcessContext.of(protocol, senders.get(process).site(), policy);
+        context.coordinateFrom(number -> firstCoordinators.isEmpty() ? 0 : firstCoordinators.getOrDefault(number, 0));
+        return context;
     }
 
     private MemberMachine<P> machine(ProcessContext<P> context) {
@@ -280,6 +291,19 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      * @throws IllegalArgumentException if the number is not above them, or the number of inputs is not n
      */
     public void start(long number, List<?> inputs, Instance<P> instance) {
+        start(number, inputs, instance, false);
+    }
+
+    /**
+     * Starts an instance whose coordinators take turns from this process on.
+     *
+     * @hidden
+     */
+    @Internal
+    public void start(long number, List<?> inputs, Pid firstCoordinator, Instance<P> instance) {
+        if (firstCoordinator.index() != 0) {
+            firstCoordinators.put(number, firstCoordinator.index());
+        }
         start(number, inputs, instance, false);
     }
 
@@ -405,6 +429,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
                 members.get(p).over(number);
                 touch(p);
             }
+            firstCoordinators.remove(number);
         }
     }
 
@@ -441,8 +466,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             replaced++;
             replacedMessages += old.posted();
             replacedCounts = replacedCounts == null ? old.counts() : replacedCounts.plus(old.counts());
-            contexts.set(
-                    process, ProcessContext.of(protocol, senders.get(process).site(), policy));
+            contexts.set(process, context(process));
             members.set(process, machine(contexts.get(process)));
             if (heartbeats != null) {
                 members.get(process).resumeHeartbeats(heartbeats.of(process));
