@@ -39,7 +39,7 @@ class ExperimentTest {
                 .endsWith("RESULT runs=16 settings=2 instances=16 decided=16 undecided=0 refuted=0\n");
         assertThat(Files.readAllLines(folder.resolve("out/runs.csv"))).hasSize(17);
         assertThat(folder.resolve("out/report.html")).exists();
-        assertThat(folder.resolve("out/plots/latency.svg")).exists();
+        assertThat(folder.resolve("out/plots/main.svg")).exists();
     }
 
     @Test

@@ -83,7 +83,9 @@ class HangingRunsTest {
         study.with("timeout=150ms").run("--out", "short");
         study.with("timeout=400ms").run("--out", "long");
 
-        assertThat(study.with("timeout=150ms,400ms").run("--out", "e").out())
+        assertThat(study.with("timeout=150ms,400ms", "plots=all")
+                        .run("--out", "e")
+                        .out())
                 .contains("lowest longest gap: timeout=150ms; worse: 400ms");
         assertThat(folder.resolve("e/plots/main.svg")).content().contains("Longest gap");
         assertThat(folder.resolve("e/plots/gap.csv")).exists();

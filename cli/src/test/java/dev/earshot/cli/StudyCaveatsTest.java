@@ -215,7 +215,7 @@ class StudyCaveatsTest {
 
     @Test
     void a_setting_that_does_not_decide_has_no_mean_in_the_plot() throws IOException {
-        lastVoting().with("timeout=2ms,50ms", "limit=1s").run("--out", "e");
+        lastVoting().with("timeout=2ms,50ms", "limit=1s", "plots=all").run("--out", "e");
 
         assertThat(stored("e/plots/latency-mean.csv")).contains(",2,inf,", ",50,20,");
         assertThat(stored("e/plots/latency-mean.svg")).contains("× undecided");
@@ -243,7 +243,7 @@ class StudyCaveatsTest {
 
     @Test
     void counts_and_times_share_no_axis() throws IOException {
-        lastVoting().with("instances=5", "warm-up=2,30ms").run("--out", "e");
+        lastVoting().with("instances=5", "warm-up=2,30ms", "plots=all").run("--out", "e");
 
         assertThat(stored("e/plots/latency-mean.csv")).contains("line,warm-up,ms", ",30ms,");
     }

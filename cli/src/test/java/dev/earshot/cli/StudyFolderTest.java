@@ -80,7 +80,7 @@ class StudyFolderTest {
         assertThat(work.resolve("e/repeat/my studies/Steps.java")).content().contains("(1 + ");
 
         Files.writeString(work.resolve("e/plots/paper.svg"), "mine");
-        Files.copy(work.resolve("e/plots/latency.svg"), work.resolve("e/plots/latency-2.svg"));
+        Files.copy(work.resolve("e/plots/main.svg"), work.resolve("e/plots/latency-2.svg"));
         assertThat(study("--replace").exit()).isZero();
         Ran.in(work, "experiment", STUDY, "--out", "fresh");
 
@@ -222,7 +222,11 @@ class StudyFolderTest {
         assertThat(study("--set", "warm-up=0,2").out())
                 .contains(" instances=32 ")
                 .doesNotContain("0.8.0");
-        assertThat(study("--set", "warm-up=0,2", "--set", "delay=measured(delays.csv, ms, one way),measured(mix.csv, ms)")
+        assertThat(study(
+                                "--set",
+                                "warm-up=0,2",
+                                "--set",
+                                "delay=measured(delays.csv, ms, one way),measured(mix.csv, ms)")
                         .err())
                 .contains("mixes the metrics");
     }

@@ -47,8 +47,9 @@ class TailTest {
     @Tag("medium")
     @Test
     void a_long_timeout_shows_in_the_tail_and_the_ranking_and_the_rows_agree() throws IOException {
-        JsonNode slow =
-                cell(LOSSY + " --set rules=default --set timeout=5s,20ms --set seed=1 --set rows=instances --out o");
+        JsonNode slow = cell(
+                LOSSY
+                        + " --set rules=default --set timeout=5s,20ms --set seed=1 --set rows=instances --set plots=all --out o");
 
         double[] rows = Files.readAllLines(folder.resolve("o/instances.csv")).stream()
                 .filter(row -> row.startsWith("0,"))

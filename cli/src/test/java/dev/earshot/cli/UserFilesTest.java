@@ -85,7 +85,7 @@ class UserFilesTest {
                 "runs.log",
                 "experiment.txt",
                 "plots/main.svg",
-                "plots/latency.csv"
+                "plots/main.csv"
             })
     void a_study_keeps_a_file_of_the_user_even_with_replace(String name) throws IOException {
         Path file = mine("paper/" + name);

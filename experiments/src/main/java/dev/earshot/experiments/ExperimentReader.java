@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +37,10 @@ final class ExperimentReader {
             "goal",
             "plot-x",
             "plot-y",
+            "x-label",
+            "y-label",
+            "legend",
+            "plots",
             "rows",
             Experiment.SOURCES,
             WarmUpRule.KEY);
@@ -115,9 +121,16 @@ final class ExperimentReader {
         Statistic goal = single("goal", "mean", Statistic::of, Statistic.ALLOWED);
         Optional<Statistic> plotX = plotAxis("plot-x");
         Optional<Statistic> plotY = plotAxis("plot-y");
-        Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
+        String xWords = single("x-label", "", text -> text, "a text");
+        String yWords = single("y-label", "", text -> text, "a text");
+        Boolean allPlots = single("plots", "main", text -> isSecond(text, "main", "all"), "main or all");
+        Boolean rows = single("rows", "runs", text -> isSecond(text, "runs", "instances"), "runs or instances");
         warmsUpWithin =
                 WarmUpRule.WITHIN == single(WarmUpRule.KEY, WarmUpRule.BEFORE.word(), this::warmUpRule, "before");
+        if (namesGoodRounds()) {
+            String key = Key.GOOD_ROUNDS.word();
+            entries.putIfAbsent(key, SettingLine.of("", key, List.of(Key.FIRST_CLAIM)));
+        }
         Map<Key, List<String>> axes = axes();
         GridAxis x = single(
                 "x",
@@ -129,7 +142,8 @@ final class ExperimentReader {
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
-        return new Experiment(
+        Map<String, String> origins = origins(settings);
+        Function<Map<String, String>, Experiment> withLegend = legend -> new Experiment(
                 name,
                 question,
                 axes,
@@ -139,10 +153,33 @@ final class ExperimentReader {
                 until,
                 x,
                 goal,
-                new PlotAxes(plotX, plotY),
+                new PlotAxes(plotX, plotY, xWords, yWords, legend, allPlots),
                 settings,
-                origins(settings),
+                origins,
                 rows);
+        return withLegend.apply(legend(withLegend.apply(Map.of())));
+    }
+
+    /** The labels of lines are known only once all else is read. */
+    private Map<String, String> legend(Experiment unworded) {
+        SettingLine entry = entries.get("legend");
+        try {
+            return entry == null
+                    ? Map.of()
+                    : LegendWords.of(
+                            entry.values().stream().map(SettingLine.Value::text).toList(), unworded);
+        } catch (IllegalArgumentException e) {
+            problemWith(entry.where(), "legend", e.getMessage());
+            throw new BadExperimentException(inOrder());
+        }
+    }
+
+    private boolean namesGoodRounds() {
+        List<String> measures = List.of(Measure.GOOD_ROUNDS.name(), Measure.NO_GOOD_ROUNDS.name());
+        return Stream.of("goal", "plot-x", "plot-y")
+                .flatMap(key -> Stream.ofNullable(entries.get(key)))
+                .flatMap(entry -> entry.values().stream())
+                .anyMatch(value -> measures.contains(value.text()));
     }
 
     private Optional<Statistic> plotAxis(String key) {
@@ -184,11 +221,11 @@ final class ExperimentReader {
         }
     }
 
-    private static boolean instanceRows(String text) {
-        if (!List.of("runs", "instances").contains(text)) {
+    private static boolean isSecond(String text, String first, String second) {
+        if (!List.of(first, second).contains(text)) {
             throw new UnknownFormException(text);
         }
-        return text.equals("instances");
+        return text.equals(second);
     }
 
     private interface Read<T> {

@@ -158,7 +158,22 @@ public enum Key {
             "monitor",
             "The share of the instances whose claims and predicates are checked",
             "all",
-            "all, or a share above 0 such as 10%");
+            "all, or a share above 0 such as 10%"),
+    /** With whom the turns of each instance's coordinators begin. */
+    FIRST_COORDINATOR(
+            "first-coordinator",
+            "Who coordinates the first phase of each instance",
+            "p0",
+            "p0, next for the processes in turn, or last for the coordinator under which the latest instance decided"),
+    /** Whose good rounds are timed. */
+    GOOD_ROUNDS(
+            "good-rounds",
+            "The termination claim whose good rounds give measure:good-rounds-ms",
+            "none",
+            "none, first, or the name of a termination claim");
+
+    /** The value of {@link #GOOD_ROUNDS} for the first claim, whatever its name. */
+    static final String FIRST_CLAIM = "first";
 
     /** Keys whose values may name a class or a file. */
     static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS, SYNCHRONISER);
@@ -177,7 +192,8 @@ public enum Key {
             JOURNAL,
             SUSPECT_AFTER,
             SYNCHRONISER,
-            DURATION);
+            DURATION,
+            FIRST_COORDINATOR);
 
     private final String word;
     private final String what;
@@ -222,6 +238,7 @@ public enum Key {
                 || this == N
                 || this == INSTANCES
                 || this == RULES
+                || this == GOOD_ROUNDS
                 || LinkNotation.models(value).anyMatch(Models::hasContent);
     }
 
@@ -240,7 +257,12 @@ public enum Key {
 
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
-        if (this == MONITOR || this == END || this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
+        if (this == MONITOR
+                || this == GOOD_ROUNDS
+                || this == END
+                || this == WARM_UP
+                || this == RANDOM_NUMBERS
+                || this == RULES) {
             return false;
         }
         if (this == SUSPECT_AFTER && value.equals(Suspicion.NEVER)) {

@@ -24,6 +24,7 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.runtime.text.UnknownFormException;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
@@ -44,6 +45,7 @@ import java.util.random.RandomGenerator;
 /**
  * A setting with its values read from their texts: what all its runs have in common.
  *
+ * @param goodRounds the termination claim whose good rounds are timed
  * @param checked what the monitor has checked so far, in all settings of the study
  */
 public record Parameters(
@@ -61,6 +63,8 @@ public record Parameters(
         Optional<Delay> sync,
         Optional<Duration> suspectAfter,
         RunDesign design,
+        FirstCoordinator firstCoordinator,
+        Optional<String> goodRounds,
         CheckedCuts checked) {
     private static final int FEW = 50;
 
@@ -132,6 +136,8 @@ public record Parameters(
                 sync,
                 suspectAfter,
                 design.withoutWarmUp(),
+                firstCoordinator,
+                goodRounds,
                 checked);
     }
 
@@ -269,6 +275,8 @@ public record Parameters(
                     read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", RunDesign.SHARED)));
             double monitored = Objects.requireNonNullElse(read(Key.MONITOR, Reading::share), 1.0);
             InstanceEnd end = Objects.requireNonNullElse(read(Key.END, InstanceEnd::parse), InstanceEnd.ALL);
+            FirstCoordinator firstCoordinator = read(Key.FIRST_COORDINATOR, FirstCoordinator::parse);
+            Optional<String> goodRounds = read(Key.GOOD_ROUNDS, this::termination);
             RunDesign whole = new RunDesign(0, 0, warmsUpWithin, paired, duration, end, monitored);
             RunDesign design = read(Key.WARM_UP, text -> whole.withWarmUp(text));
             if (OF_WORKLOAD.stream().noneMatch(problems::containsKey)) {
@@ -298,7 +306,27 @@ public record Parameters(
                     sync,
                     suspectAfter,
                     design,
+                    firstCoordinator,
+                    goodRounds,
                     models.checked());
+        }
+
+        /** The name of the termination claim that the text chooses. */
+        private Optional<String> termination(String text) {
+            if (protocol == null || text.equals(Key.GOOD_ROUNDS.byDefault())) {
+                return Optional.empty();
+            }
+            List<String> names = protocol.spec().terminations().stream()
+                    .map(GoodPhases::name)
+                    .toList();
+            if (names.contains(text) || (text.equals(Key.FIRST_CLAIM) && !names.isEmpty())) {
+                return Optional.of(names.contains(text) ? text : names.get(0));
+            }
+            throw new IllegalArgumentException(
+                    names.isEmpty()
+                            ? protocol.name() + " states no good rounds; add a claim with spec.termination"
+                            : protocol.name() + " has no termination claim '" + text + "'; it has '"
+                                    + String.join("', '", names) + "'");
         }
 
         private void requireUnused(String engine) {
@@ -309,6 +337,8 @@ public record Parameters(
                             ? "the engine processes always has journals, whose syncs take the time of its disk"
                             : "the engine akka has no journals");
             requireUnused(Key.MONITOR, "runs in real time are monitored whole");
+            requireUnused(Key.FIRST_COORDINATOR, "in real time every instance begins with p0");
+            requireUnused(Key.GOOD_ROUNDS, "only a simulation knows when each round closed");
             if (deployed) {
                 requireUnused(Key.SUSPECT_AFTER, "the engine processes always suspects by its heartbeats");
             }

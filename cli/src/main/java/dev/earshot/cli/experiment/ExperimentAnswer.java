@@ -281,7 +281,7 @@ record ExperimentAnswer(
 
     private String files(Path written) {
         return "  report:  " + written.resolve("report.html") + "\n"
-                + (summary.experiment().plot().named().findAny().isPresent()
+                + (summary.experiment().plot().isDesigned()
                         ? "  figure:  " + written.resolve("plots").resolve("main.svg") + "\n"
                         : "")
                 + (summary.experiment().instanceRows() && summary.lacking().isEmpty()

@@ -29,7 +29,9 @@ public final class SettingOptions {
             Key.END,
             Key.SYNCHRONY,
             Key.ENGINE,
-            Key.MONITOR);
+            Key.MONITOR,
+            Key.FIRST_COORDINATOR,
+            Key.GOOD_ROUNDS);
 
     /** Where a command has another default than experiments: on Akka messages take the time that they take. */
     private static final Map<String, Map<Key, String>> DEFAULTS =

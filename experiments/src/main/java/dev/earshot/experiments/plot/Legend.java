@@ -2,6 +2,7 @@ package dev.earshot.experiments.plot;
 
 import dev.earshot.experiments.plot.PlotPanel.Series;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,8 +20,8 @@ final class Legend {
 
     private Legend() {}
 
-    /** The lines, without the settings that all of them have. */
-    static List<Series> ofDifferences(List<Series> lines) {
+    /** The lines, without the settings that all of them have, and with these words in place of the others. */
+    static List<Series> ofDifferences(List<Series> lines, Map<String, String> words) {
         List<List<String>> settings = lines.stream().map(Legend::settings).toList();
         List<String> parts = settings.stream().flatMap(List::stream).distinct().toList();
         return lines.stream()
@@ -28,11 +29,19 @@ final class Legend {
                         settings(line).stream()
                                 .filter(part -> !part.contains("=")
                                         || !settings.stream().allMatch(it -> it.contains(part)))
-                                .map(part -> shortened(part, parts))
+                                .map(part -> words.getOrDefault(part, shortened(part, parts)))
                                 .collect(Collectors.joining(", ")),
                         line.style(),
                         line.points()))
                 .toList();
+    }
+
+    /** The name of a panel, with these words in place of its settings. */
+    static String worded(String name, Map<String, String> words) {
+        return BETWEEN_SETTINGS
+                .splitAsStream(name)
+                .map(part -> words.getOrDefault(part, part))
+                .collect(Collectors.joining(", "));
     }
 
     private static List<String> settings(Series line) {

@@ -43,6 +43,7 @@ public final class Plot {
     private final List<String> caveats = new ArrayList<>();
 
     private List<String> categories = List.of();
+    private Map<String, String> words = Map.of();
     private boolean logX;
     private boolean logY;
     private boolean steps;
@@ -103,6 +104,12 @@ public final class Plot {
     /** The y axis is drawn with this name, which says more than its label. */
     public Plot namingY(String quantity) {
         yAxisName = quantity;
+        return this;
+    }
+
+    /** Lines, panels and categories are drawn with these words in place of their labels, such as {@code n=3}. The CSV keeps the labels. */
+    public Plot wording(Map<String, String> byLabel) {
+        words = byLabel;
         return this;
     }
 
@@ -269,9 +276,17 @@ public final class Plot {
     private List<PlotPanel> panels(int width) {
         Axis y = yAxis();
         PlotPanel.Frame frame = new PlotPanel.Frame(
-                xAxis(PlotPanel.margin(yAxisName, y), width - RIGHT), y, xAxisName, yAxisName, categories, steps);
+                xAxis(PlotPanel.margin(yAxisName, y), width - RIGHT),
+                y,
+                xAxisName,
+                yAxisName,
+                categories.stream()
+                        .map(name -> words.getOrDefault(xLabel + "=" + name, words.getOrDefault(name, name)))
+                        .toList(),
+                steps);
         return panels.entrySet().stream()
-                .map(panel -> new PlotPanel(frame, panel.getKey(), Legend.ofDifferences(panel.getValue())))
+                .map(panel -> new PlotPanel(
+                        frame, Legend.worded(panel.getKey(), words), Legend.ofDifferences(panel.getValue(), words)))
                 .toList();
     }
 

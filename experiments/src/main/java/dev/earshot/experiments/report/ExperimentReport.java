@@ -1,13 +1,16 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.PlotAxes;
 import dev.earshot.experiments.plot.Plot;
 import dev.earshot.experiments.run.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,7 +33,8 @@ public final class ExperimentReport {
     }
 
     /**
-     * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV.
+     * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV: the main
+     * plot, those along an argument or over time, and the others if the study asks for them.
      *
      * @param environment further information, shown unchanged
      * @param claim is given each file of a plot before any is replaced or deleted, and throws to keep it
@@ -38,9 +42,15 @@ public final class ExperimentReport {
     public static void write(Summary summary, Path folder, Map<String, String> environment, Consumer<Path> claim) {
         Map<String, Plot> plots = ArgumentPlots.of(summary);
         plots.putAll(TimeSeriesPlots.of(summary));
+        Set<String> wanted = new HashSet<>(plots.keySet());
         plots.putAll(Plots.of(summary));
+        PlotAxes asked = summary.experiment().plot();
+        plots.values().forEach(plot -> plot.wording(asked.legend()));
         Plot main = MainPlot.of(summary, plots);
         try {
+            // a paper may include any plot that the folder has
+            wanted.addAll(OutdatedPlots.namesIn(folder));
+            plots.keySet().removeIf(name -> !asked.all() && !wanted.contains(name));
             Optional<RunPicture> picture = RunPicture.of(summary, folder.resolve(PAGE));
             Path pictures = Files.createDirectories(folder.resolve("plots"));
             Stream.concat(plots.keySet().stream(), Stream.of("main"))

@@ -51,8 +51,18 @@ final class MainPlot {
 
     private MainPlot() {}
 
-    /** Draws it, or takes one of the report's other plots where a mean would hide what was studied. */
+    /** The plot, with the words that the study gives it. */
     static Plot of(Summary summary, Map<String, Plot> others) {
+        PlotAxes axes = summary.experiment().plot();
+        Plot plot = chosen(summary, others).wording(axes.legend());
+        if (!axes.xWords().isEmpty()) {
+            plot.namingX(axes.xWords());
+        }
+        return axes.yWords().isEmpty() ? plot : plot.namingY(axes.yWords());
+    }
+
+    /** Draws it, or takes one of the report's other plots where a mean would hide what was studied. */
+    private static Plot chosen(Summary summary, Map<String, Plot> others) {
         int settings = summary.settings().size();
         PlotAxes axes = summary.experiment().plot();
         Statistic shown = axes.y().orElse(summary.experiment().goal());

@@ -23,18 +23,21 @@ public final class OutdatedPlots {
      * @param claim is given each file before any is deleted, and throws to keep it
      */
     public static void delete(Path folder, Consumer<Path> claim) throws IOException {
-        Path page = folder.resolve("report.html");
-        if (!Files.isRegularFile(page)) {
-            return;
-        }
         Path plots = folder.resolve("plots");
-        List<Path> files = PlotFigure.namesIn(new String(Files.readAllBytes(page), StandardCharsets.UTF_8)).stream()
-                .flatMap(name -> files(plots, name))
-                .toList();
+        List<Path> files =
+                namesIn(folder).stream().flatMap(name -> files(plots, name)).toList();
         files.forEach(claim);
         for (Path file : files) {
             Files.deleteIfExists(file);
         }
+    }
+
+    /** The plots of the report in this folder; none if it has no report. */
+    static List<String> namesIn(Path folder) throws IOException {
+        Path page = folder.resolve("report.html");
+        return Files.isRegularFile(page)
+                ? PlotFigure.namesIn(new String(Files.readAllBytes(page), StandardCharsets.UTF_8))
+                : List.of();
     }
 
     /** The picture and the points of a plot. */

@@ -280,7 +280,10 @@ final class ReportPage {
         plots.forEach((file, plot) -> out.append(PlotFigure.of(file, plot)));
         out.append("</div>\n");
         paragraph(
-                "Each plot is an SVG file of its own in the folder plots beside this page, with its data as CSV.",
+                "Each plot is an SVG file of its own in the folder plots beside this page, with its data as CSV."
+                        + (experiment.plot().all()
+                                ? ""
+                                : " To add all further plots, give the same command with --set plots=all."),
                 "muted");
     }
 

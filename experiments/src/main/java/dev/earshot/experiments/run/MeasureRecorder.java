@@ -47,6 +47,10 @@ final class MeasureRecorder implements MeasureRecipient {
     private final Sum timeouts = new Sum(Kind.MEAN);
     /** Those of them that a process got before it had its result. Later ones mostly wait to be asked. */
     private final Sum untilResult = new Sum(Kind.MEAN);
+    /** In nanoseconds, and whether they did not come; both are empty unless the setting names {@code good-rounds}. */
+    private final Sum untilGoodRounds = new Sum(Kind.MEAN);
+
+    private final Sum withoutGoodRounds = new Sum(Kind.SHARE);
     /** By the place of a round in the phase. */
     private final long[] closed;
 
@@ -145,6 +149,14 @@ final class MeasureRecorder implements MeasureRecipient {
         }
     }
 
+    /** The good rounds of an instance were over after this time, or had not come by then. */
+    synchronized void goodRounds(long instance, long nanos, boolean came) {
+        if (counts(instance)) {
+            untilGoodRounds.add((double) nanos);
+            withoutGoodRounds.add(came ? 0 : 1);
+        }
+    }
+
     /** The mean timeout in nanoseconds; NaN if no round was given one. */
     synchronized double meanTimeout() {
         return timeouts.total / (double) timeouts.count;
@@ -165,6 +177,13 @@ final class MeasureRecorder implements MeasureRecipient {
                 new Measure(name),
                 new MeasureSum(sum.kind, sum.total, sum.kind == Kind.EVENTS ? instances : sum.count)));
         sums.put(Measure.TIMEOUT, new MeasureSum(Kind.MEAN, untilResult.total / 1e6, untilResult.count));
+        if (untilGoodRounds.count > 0) {
+            sums.put(
+                    Measure.GOOD_ROUNDS, new MeasureSum(Kind.MEAN, untilGoodRounds.total / 1e6, untilGoodRounds.count));
+            sums.put(
+                    Measure.NO_GOOD_ROUNDS,
+                    new MeasureSum(Kind.SHARE, withoutGoodRounds.total, withoutGoodRounds.count));
+        }
         long allClosed = 0;
         long allTimedOut = 0;
         for (int place = 0; place < closed.length; place++) {

@@ -12,6 +12,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /** One instance of a simulated run: when its processes had results, what they heard, and whether claims held. */
 final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P> {
@@ -24,6 +25,9 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     /** Null if the instance is not monitored. */
     private final DeferredWatch<P> watch;
 
+    /** Null unless the time until its good rounds is measured. */
+    private final GoodRoundsClock<P> goodRounds;
+
     private final RunObserver<P> observer;
     private final InstanceEnd end;
     private final boolean goesQuiet;
@@ -34,6 +38,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
 
     private Runnable whenEnded = () -> {};
     private Runnable whenOver = () -> {};
+    private IntConsumer whenComputed = round -> {};
     private ResultOrigins origins = ResultOrigins.NONE;
     private int lastProcess;
     private double first = Double.POSITIVE_INFINITY;
@@ -47,6 +52,7 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
      * @param goesQuiet whether the rule {@code quiet} is on
      * @param also observes it, too; null for nobody
      * @param watch null if it is not monitored
+     * @param termination the claim whose good rounds are timed, if it is monitored
      */
     MeasuredInstance(
             long number,
@@ -55,7 +61,8 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
             List<Object> inputs,
             Simulation<P> simulation,
             RunObserver<P> also,
-            DeferredWatch<P> watch) {
+            DeferredWatch<P> watch,
+            Optional<String> termination) {
         this.number = number;
         this.end = end;
         this.goesQuiet = goesQuiet;
@@ -66,11 +73,16 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         this.counts = new RoundCounts<>(inputs.size());
         this.watch = watch;
         RunObserver<P> watched = watch != null ? RunObserver.both(counts, watch) : counts;
-        this.observer = also == null ? watched : RunObserver.both(watched, also);
+        this.goodRounds = watch == null || termination.isEmpty()
+                ? null
+                : new GoodRoundsClock<>(termination.get(), simulation::now);
+        RunObserver<P> timed = goodRounds == null ? watched : RunObserver.both(watched, goodRounds);
+        this.observer = also == null ? timed : RunObserver.both(timed, also);
     }
 
     @Override
     public void output(int process, int round, Object value) {
+        whenComputed.accept(round);
         origins = origins.withComputed(Pid.of(process));
         hasResult(process, round + 1);
     }
@@ -135,6 +147,11 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         whenEnded = action;
     }
 
+    /** Gives the action the round in which a process has computed its result, for each such process. */
+    void whenComputed(IntConsumer action) {
+        whenComputed = action;
+    }
+
     /** Runs the action, in the middle of an event, when the instance becomes {@linkplain #isOver over}. */
     void whenOver(Runnable action) {
         whenOver = action;
@@ -171,6 +188,9 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
         } else {
             watch.finish();
             totals.looked(number, counts, watch.tally());
+        }
+        if (goodRounds != null) {
+            goodRounds.addTo(totals.measures, number, watch);
         }
         if (failure != null || broken().isPresent()) {
             totals.broken();

@@ -52,6 +52,14 @@ public final class SettingMeasures {
 
     /** Empty if no run has recorded it after its warm-up, or some run is of a release without measures. */
     public Optional<MeasureEstimate> estimate(Measure measure) {
+        boolean isCutShort = measure.equals(Measure.GOOD_ROUNDS)
+                && runs.stream()
+                        .anyMatch(run ->
+                                sum(Measure.NO_GOOD_ROUNDS, run.measures()).total() > 0);
+        return ofRuns(measure).map(estimate -> isCutShort ? estimate.cutShort() : estimate);
+    }
+
+    private Optional<MeasureEstimate> ofRuns(Measure measure) {
         if (isIncomplete || !kinds.containsKey(measure)) {
             return Optional.empty();
         }

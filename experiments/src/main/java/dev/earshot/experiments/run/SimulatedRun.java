@@ -12,6 +12,7 @@ import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.CutWalker;
 import dev.earshot.runtime.progress.RuntimeRule;
 import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final Watcher<P> watcher;
     private final Simulation<P> simulation;
     private final CutWalker<P> walker;
+    private final LeaderSuccession leaders;
     /** In the order of their proposals. */
     private final Set<MeasuredInstance<P>> open = new LinkedHashSet<>();
     /** Those of them that the last event has ended. */
@@ -83,6 +85,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
         this.totals = new RunTotals(parameters, this::now);
         this.watcher = watcher;
+        this.leaders = new LeaderSuccession(protocol, parameters.firstCoordinator(), parameters.n());
         this.walker = new CutWalker<>(protocol, parameters.checked());
         this.random = new SplittableRandom(seed);
         this.monitoring = new SplittableRandom(Long.reverse(seed) + 1);
@@ -239,6 +242,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         }
         long number = totals.propose(now());
         List<Object> inputs = ProposedInputs.of(protocol, domain, parameters.n(), parameters.inputs(), random);
+        Pid first = leaders.firstOf(number, inputs);
         MeasuredInstance<P> instance = new MeasuredInstance<>(
                 number,
                 parameters.design().end(),
@@ -246,9 +250,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
                 inputs,
                 simulation,
                 watcher == null ? null : watcher.observer(number),
-                monitoring.nextDouble() < monitored ? walker.watch(inputs) : null);
+                monitoring.nextDouble() < monitored ? walker.watch(inputs, first) : null,
+                parameters.goodRounds());
+        instance.whenComputed(round -> leaders.decided(number, first, round));
         instance.whenEnded(() -> ended.add(instance));
         open.add(instance);
-        simulation.start(number, inputs, instance);
+        simulation.start(number, inputs, first, instance);
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.experiments.statistics;
 
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,6 +19,18 @@ public record Measure(String label) implements Statistic {
     /** The share of the rounds that their timeout has closed. */
     public static final Measure TIMED_OUT = new Measure("timed-out");
 
+    /** The mean time from a proposal to the end of the good rounds of a termination claim, in milliseconds. */
+    public static final Measure GOOD_ROUNDS = new Measure("good-rounds-ms");
+
+    /** The share of the instances that ended without those rounds. If there are any, {@link #GOOD_ROUNDS} is a lower bound. */
+    public static final Measure NO_GOOD_ROUNDS = new Measure("no-good-rounds");
+
+    private static final Map<Measure, String> BUILT_IN = Map.of(
+            TIMEOUT, "mean timeout in ms",
+            TIMED_OUT, "share of rounds closed by timeout",
+            GOOD_ROUNDS, "time until the good rounds in ms",
+            NO_GOOD_ROUNDS, "share of instances without good rounds");
+
     /** @throws IllegalArgumentException if the label is empty */
     public Measure {
         if (label.isEmpty()) {
@@ -33,7 +46,7 @@ public record Measure(String label) implements Statistic {
 
     /** Whether Earshot records it. */
     public boolean isBuiltIn() {
-        return equals(TIMEOUT) || equals(TIMED_OUT) || isOfOneRound();
+        return BUILT_IN.containsKey(this) || isOfOneRound();
     }
 
     private boolean isOfOneRound() {
@@ -50,6 +63,6 @@ public record Measure(String label) implements Statistic {
         if (isOfOneRound()) {
             return "share of " + label.substring(TIMED_OUT.label.length() + 1) + " closed by timeout";
         }
-        return equals(TIMEOUT) ? "mean timeout in ms" : equals(TIMED_OUT) ? "share of rounds closed by timeout" : label;
+        return BUILT_IN.getOrDefault(this, label);
     }
 }

@@ -24,6 +24,7 @@ public final class MeasureEstimate implements StatisticEstimate {
     private double total;
     private double count;
     private boolean isSigned;
+    private boolean isLowerBound;
 
     private MeasureEstimate(Measure measure, List<OfRun> runs) {
         this.measure = measure;
@@ -42,6 +43,12 @@ public final class MeasureEstimate implements StatisticEstimate {
         return counted.stream().map(run -> run.sum().kind()).distinct().count() == 1
                 ? Optional.of(new MeasureEstimate(measure, counted))
                 : Optional.empty();
+    }
+
+    /** Marks it as a lower bound, since some of its numbers were cut short. */
+    public MeasureEstimate cutShort() {
+        isLowerBound = true;
+        return this;
     }
 
     /** What its value means. */
@@ -67,7 +74,9 @@ public final class MeasureEstimate implements StatisticEstimate {
     @Override
     public Interval interval() {
         // numbers may be negative although no run's sum is
-        return kind == MeasureSum.Kind.MEAN ? ratio.signedInterval(CostRatio.RISK) : interval(CostRatio.RISK);
+        return kind == MeasureSum.Kind.MEAN && !isLowerBound
+                ? ratio.signedInterval(CostRatio.RISK)
+                : interval(CostRatio.RISK);
     }
 
     private Interval interval(double risk) {
@@ -82,12 +91,15 @@ public final class MeasureEstimate implements StatisticEstimate {
 
     /** How many events a sample of this size can have missed. */
     private double unseen(double risk) {
+        if (isLowerBound) {
+            return Double.POSITIVE_INFINITY;
+        }
         return kind == MeasureSum.Kind.MEAN ? 0 : -StrictMath.log(risk);
     }
 
     @Override
     public boolean isLowerBound() {
-        return false;
+        return isLowerBound;
     }
 
     @Override

@@ -43,6 +43,7 @@ class ExperimentReportTest {
             change-at: 20ms
             later-delay: pareto(scale 1ms, shape 1.5)
             timeout: [20ms, 40ms, "adaptive(1ms, 1s)"]
+            plots: all
             repetitions: 10
             """;
 
@@ -174,7 +175,7 @@ class ExperimentReportTest {
     @Tag("medium")
     @Test
     void eight_lines_are_two_panels_named_by_the_first_key() throws Exception {
-        String grid = "loss: [0, 0.1]\ndelay: [1ms, 2ms]\ncrash: [none, p0]\ntimeout: [10ms, 20ms, 30ms]\n";
+        String grid = "loss: [0, 0.1]\ndelay: [1ms, 2ms]\ncrash: [none, p0]\ntimeout: [10ms, 20ms, 30ms]\nplots: all\n";
         page(grid, new int[] {5}, new int[] {20});
 
         assertThat(Files.readString(folder.resolve("plots/latency.svg")))
