@@ -39,7 +39,7 @@ verified() {
   while IFS= read -r line; do
     printf '%s\n' "$line"
     case $line in
-      'so far '*'the open goal is'*) [ -s "$work/goal" ] || cpu_of "$pid" >"$work/goal" ;;
+      'so far '*'the open goal is'* | 'so far '*'still looking for'*) [ -s "$work/goal" ] || cpu_of "$pid" >"$work/goal" ;;
     esac
   done <"$work/progress" >"$reports/$1.err"
   wait "$pid"

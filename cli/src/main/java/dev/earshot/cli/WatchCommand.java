@@ -11,6 +11,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.verify.LemmaOptions;
 import dev.earshot.cli.verify.VerifyCommand;
+import dev.earshot.verifier.prove.cache.LastFindings;
 import dev.earshot.verifier.store.ProofStore;
 import java.net.URLConnection;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         description = {
             "Verify each PROTOCOL, and again whenever its sources or class files have changed, until Ctrl-C.",
-            "Proofs that a change does not affect are reused. A .java file is compiled when it is saved; compile classes with your editor or build."
+            "Proofs that a change does not affect are reused, and the last lemmas and good rounds are tried first. A .java file is compiled when it is saved; compile classes with your editor or build."
         })
 final class WatchCommand implements Command {
     @Parameters(arity = "1..*", paramLabel = "PROTOCOL", description = "Your .java files or classes.")
@@ -82,8 +83,9 @@ final class WatchCommand implements Command {
             verify.add("--no-infer");
         }
         ProofStore store = VerifyCommand.store(console);
+        LastFindings findings = new LastFindings();
         while (true) {
-            verifyUntilChange(console, verify, store, watch);
+            verifyUntilChange(console, verify, store, findings, watch);
             console.err().println(watched(watch) + " have changed");
             watch = CodeWatch.settled(console, code);
         }
@@ -94,7 +96,8 @@ final class WatchCommand implements Command {
     }
 
     /** An author mostly edits as soon as a counterexample is shown, so a change ends the verification that is under way. */
-    private static void verifyUntilChange(Console console, List<String> arguments, ProofStore store, CodeWatch watch)
+    private static void verifyUntilChange(
+            Console console, List<String> arguments, ProofStore store, LastFindings findings, CodeWatch watch)
             throws InterruptedException {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
         Thread watcher = new Thread(
@@ -115,6 +118,7 @@ final class WatchCommand implements Command {
                     command -> {
                         VerifyCommand verify = (VerifyCommand) command;
                         verify.use(store);
+                        verify.startFrom(findings);
                         verify.skipBuild();
                         verify.showStepsAtOnce();
                         verify.abandonOn(change);

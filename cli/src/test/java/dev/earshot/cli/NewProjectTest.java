@@ -170,6 +170,7 @@ class NewProjectTest {
         assertThat(folder.resolve("a/src/main/java/org/example/Noisy.java"))
                 .content()
                 .contains(" extends NoisyBase<V>");
+        assertThat(folder.resolve("a/.mvn/jvm.config")).hasContent("-XX:TieredStopAtLevel=1");
         assertThat(folder.resolve("a/pom.xml")).content().doesNotContain("earshot-protocols");
         assertThat(folder.resolve("b/pom.xml")).content().contains("<artifactId>earshot-protocols</artifactId>");
     }

@@ -12,6 +12,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Verification;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.Inference;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,7 +36,8 @@ class InferenceTest {
                 .map(Claim::name)
                 .collect(Collectors.toSet());
 
-        Inference.Result found = new Inference(Options.usual().validating(20), Progress.none(), Reader.create())
+        Inference.Result found = new Inference(
+                        Options.usual().validating(20), Progress.none(), Reader.create(), ProofStore.none())
                 .infer(protocol.type(), protocol.parameters(), ignored);
 
         Verification.of(found.report()).assertProved();

@@ -76,7 +76,7 @@ public interface Progress {
     default void inferring() {}
 
     /**
-     * The search has given up a goal, and begins again round by round, with a new budget.
+     * The search has given up a goal, and begins again round by round.
      *
      * @hidden
      */
@@ -86,7 +86,7 @@ public interface Progress {
     /**
      * The search for invariants works on this obligation, until the next call or {@link #searched}.
      *
-     * @param percentLeft of its budget, whenever it is asked
+     * @param percentLeft of the verification's budget, whenever it is asked
      *
      * @hidden
      */
@@ -194,10 +194,12 @@ public interface Progress {
     /**
      * The verdicts are final, and the search begins for good rounds that lead to the goal.
      *
+     * @param percentLeft of the verification's budget, whenever it is asked
+     *
      * @hidden
      */
     @Internal
-    default void deriving() {}
+    default void deriving(IntSupplier percentLeft) {}
 
     /**
      * Who is told each attempt of a verification, from any thread. It is asked once, as the verification begins.

@@ -10,6 +10,7 @@ import dev.earshot.verifier.pipeline.setup.InferenceMode;
 import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationMode;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.LastFindings;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
@@ -104,6 +105,18 @@ public final class Verifier {
     @Internal
     public Verifier deriving() {
         return new Verifier(setup.with(TerminationHelp.DERIVATION));
+    }
+
+    /**
+     * A new verifier with the settings of this one that tries these lemmas and good rounds before it searches, and adds those
+     * that it proves.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("exports")
+    public Verifier startingFrom(LastFindings findings) {
+        return new Verifier(setup.with(findings));
     }
 
     /**

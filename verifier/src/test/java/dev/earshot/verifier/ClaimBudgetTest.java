@@ -70,7 +70,7 @@ class ClaimBudgetTest {
                 .flatMap(it -> it.obligations().stream())
                 .map(Report.ObligationReport::verdict)
                 .filter(Verdict.Unknown.class::isInstance)
-                .map(it -> ((Verdict.Unknown) it).why().endsWith("other open claims have used up the budget"))
+                .map(it -> ((Verdict.Unknown) it).why().endsWith("another claim is open or refuted"))
                 .toList();
     }
 

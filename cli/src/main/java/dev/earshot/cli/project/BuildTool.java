@@ -100,7 +100,10 @@ enum BuildTool {
         files.put(".gitignore", ProjectTemplates.text(templates + "gitignore"));
         files.put(".github/workflows/verify.yml", ProjectTemplates.filled("verify.yml", values));
         switch (this) {
-            case MAVEN -> files.put("pom.xml", ProjectTemplates.filled("maven/pom.xml", values));
+            case MAVEN -> {
+                files.put("pom.xml", ProjectTemplates.filled("maven/pom.xml", values));
+                files.put(".mvn/jvm.config", String.join("\n", LauncherFiles.compilerOptions()) + "\n");
+            }
             case GRADLE -> {
                 files.put("settings.gradle.kts", ProjectTemplates.filled("gradle/settings.gradle.kts", values));
                 files.put("build.gradle.kts", ProjectTemplates.filled("gradle/build.gradle.kts", values));

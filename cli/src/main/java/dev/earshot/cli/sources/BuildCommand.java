@@ -28,12 +28,14 @@ record BuildCommand(Path root, String line) {
     /** Runs the tool. A file takes its output, since a daemon of the tool would keep a pipe open. */
     boolean succeeds(Path log) throws IOException {
         // the shell finds batch files, and reports a missing tool
-        Process process = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         WINDOWS ? List.of("cmd", "/d", "/c", line) : List.of("sh", "-c", "exec " + line))
                 .directory(root.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+                .redirectOutput(log.toFile());
+        // so short a build does not repay the optimising compiler; the user's options come later, and win
+        builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, quick) -> quick + " " + given);
+        Process process = builder.start();
         process.getOutputStream().close();
         try {
             return process.waitFor() == 0;

@@ -15,6 +15,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.GuardWeakening;
 import dev.earshot.verifier.variation.InferenceSettings;
 import dev.earshot.verifier.variation.Lateness;
@@ -96,21 +97,27 @@ public final class ExplainCommand extends Question {
         }
         try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
             InferenceSettings settings = inference.settings(console);
-            Verifier verifier = settings.appliedTo(new Verifier(Options.usual(), progress::at, reader));
+            ProofStore store = VerifyCommand.store(console);
+            Verifier verifier = settings.appliedTo(new Verifier(Options.usual(), progress::at, reader, store));
             ExplainSweepVerdicts verdicts = new ExplainSweepVerdicts(protocol, claims, verifier);
             if (weaken || guards || late) {
-                return verdicts.explained(varied(protocol, reader, verifier, settings, progress));
+                return verdicts.explained(varied(protocol, reader, store, verifier, settings, progress));
             }
             // the verification comes first, with all its cross-checks, unless there are only refusals to tell
             Reasons reasons = reader.read(protocol).system().isEmpty()
                     ? Reasons.of(reader, protocol, Options.usual(), progress::at)
-                    : Reasons.after(verdicts.asWritten(), reader, protocol, Options.usual(), progress::at);
+                    : Reasons.after(verdicts.asWritten(), reader, protocol, Options.usual(), progress::at, store);
             return verdicts.explained(answer(protocol, reasons));
         }
     }
 
     private Answer varied(
-            Protocol<?> protocol, Reader reader, Verifier verifier, InferenceSettings settings, ProgressBar progress)
+            Protocol<?> protocol,
+            Reader reader,
+            ProofStore store,
+            Verifier verifier,
+            InferenceSettings settings,
+            ProgressBar progress)
             throws InterruptedException {
         if (weaken) {
             Set<String> asked = SweepCommand.asked(protocol, claims);
@@ -121,14 +128,14 @@ public final class ExplainCommand extends Question {
         if (guards) {
             Set<String> asked = SweepCommand.asked(protocol, claims);
             GuardWeakening weakening = new GuardWeakening(
-                    protocol.type(), protocol.parameters(), asked, Options.usual(), reader, settings);
+                    protocol.type(), protocol.parameters(), asked, Options.usual(), reader, settings, store);
             return new GuardsAnswer(
                             protocol,
                             asked,
                             Interruption.possible(weakening::cancel, () -> weakening.all(progress::at)))
                     .answer();
         }
-        Lateness lateness = new Lateness(Options.usual(), reader, settings);
+        Lateness lateness = new Lateness(Options.usual(), reader, settings, store);
         return new LatenessAnswer(
                         protocol, Interruption.possible(lateness::cancel, () -> lateness.of(protocol, progress::at)))
                 .answer();

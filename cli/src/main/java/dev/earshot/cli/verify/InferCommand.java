@@ -74,7 +74,8 @@ public final class InferCommand extends Question {
         try (Decided decided = new Decided(console, null);
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
             told.endAtClaimError();
-            Inference inference = new Inference(Options.usual(), told, SourceFolders.reader(console.directory()));
+            Inference inference = new Inference(
+                    Options.usual(), told, SourceFolders.reader(console.directory()), VerifyCommand.store(console));
             return answer(
                     protocol,
                     ignored,

@@ -18,24 +18,20 @@ record OpenGoalText(String goal, Optional<Trace> step, Start start, Set<String> 
     /** Where the step starts, which decides what it shows. */
     enum Start {
         /** The goal does not follow from the invariants. */
-        OF_PHASE("this step breaks it, from a state that may be unreachable", "a step breaks it, which Ctrl-C shows"),
+        OF_PHASE("this step breaks it, from a state that may be unreachable"),
         /** The goal may follow from the invariants and the earlier rounds. */
-        OF_LAST_ROUND(
-                "this step starts in the middle of a phase, and may be impossible",
-                "Ctrl-C shows a step, which the earlier rounds of its phase may exclude");
+        OF_LAST_ROUND("this step starts in the middle of a phase, and may be impossible");
 
         private final String heading;
-        private final String hint;
 
-        Start(String heading, String hint) {
+        Start(String heading) {
             this.heading = heading;
-            this.hint = hint;
         }
     }
 
     /** The goal, and how to see its step. */
     String line() {
-        return name() + (step.isPresent() ? "; " + start.hint : "");
+        return "still looking for a proof of \"" + goal + '"' + (step.isPresent() ? "; Ctrl-C shows what is open" : "");
     }
 
     /** The goal with its step and the advice. */
@@ -43,10 +39,6 @@ record OpenGoalText(String goal, Optional<Trace> step, Start start, Set<String> 
         String shown = step.map(it ->
                         "  " + start.heading + "\n" + RunStory.of(it) + RunTable.without(unrelated, it, tableWidth))
                 .orElse("");
-        return name() + "\n" + shown + "  " + advice;
-    }
-
-    private String name() {
-        return "the open goal is \"" + goal + '"';
+        return "the open goal is \"" + goal + "\"\n" + shown + "  " + advice;
     }
 }

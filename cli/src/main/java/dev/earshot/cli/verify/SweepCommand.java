@@ -99,7 +99,8 @@ public final class SweepCommand extends Question {
                     .appliedTo(new Verifier(
                             console.budgets().apply(Options.usual()),
                             (done, total, task) -> progress.still(),
-                            SourceFolders.reader(console.directory())));
+                            SourceFolders.reader(console.directory()),
+                            VerifyCommand.store(console)));
             Map<Set<String>, Sweep<?>> sweeps = new HashMap<>();
             ExplainSweepVerdicts.Points asking = (some, values) -> {
                 Sweep<?> sweep = sweeps.computeIfAbsent(some, key -> new Sweep<>(protocol, key, verifier));

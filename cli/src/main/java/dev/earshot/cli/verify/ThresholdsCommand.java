@@ -64,7 +64,8 @@ public final class ThresholdsCommand extends Question {
                     claims.isEmpty() ? Set.of() : asked,
                     Options.usual(),
                     told,
-                    SourceFolders.reader(console.directory()));
+                    SourceFolders.reader(console.directory()),
+                    VerifyCommand.store(console));
             return new ThresholdsAnswer(
                             protocol,
                             asked,

@@ -177,7 +177,7 @@ class DecidedTest {
             progress.stillOpen(
                     "Vote keeps: claimed", Optional.of(Trace.execute(protocol, schedule, "")), Set.of(), "state one");
             assertThat(bytes.toString(UTF_8))
-                    .contains("the open goal is \"Vote keeps: claimed\"; a step breaks it, which Ctrl-C shows")
+                    .contains("still looking for a proof of \"Vote keeps: claimed\"; Ctrl-C shows what is open")
                     .doesNotContain("1 Vote", "state one");
 
             decided.tell();
@@ -214,7 +214,7 @@ class DecidedTest {
         assertThat(said((progress, step) ->
                         progress.openInLastRound("Vote keeps: claimed", step, Set.of(), "state one")))
                 .containsSubsequence(
-                        "Ctrl-C shows a step, which the earlier rounds of its phase may exclude",
+                        "Ctrl-C shows what is open",
                         "^C",
                         "this step starts in the middle of a phase, and may be impossible",
                         "1 Vote")
@@ -228,7 +228,7 @@ class DecidedTest {
                     progress.inferringByRounds();
                     progress.searchingLongRuns();
                 }))
-                .containsSubsequence("inference has no proof yet", "round by round", "inference has failed; searching")
+                .containsSubsequence("still looking for a proof", "round by round", "inference has failed; searching")
                 .containsOnlyOnce("has failed");
     }
 
@@ -240,7 +240,34 @@ class DecidedTest {
             progress.allDecided(List.of());
         });
 
-        assertThat(said).containsOnlyOnce("the open goal is").doesNotContain("has failed");
+        assertThat(said).containsOnlyOnce("Vote keeps: claimed").doesNotContain("has failed");
+    }
+
+    @Test
+    void an_open_goal_is_named_once() {
+        assertThat(said((progress, step) -> {
+                    progress.stillOpen("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+                    progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+                }))
+                .containsOnlyOnce("still looking for a proof");
+    }
+
+    @Test
+    void a_further_refutation_gets_a_line_if_the_report_keeps_the_author_waiting() {
+        String said = said((progress, step) -> {
+            List<String> claims =
+                    Protocol.of(OneThirdRule<Integer>::new, DecidedTest::twoFalseClaims).spec().claims().stream()
+                            .map(it -> it.name())
+                            .toList();
+            claims.forEach(claim -> progress.refuted(claim, step));
+            for (int beat = 0; beat < 10; beat++) {
+                progress.still();
+            }
+        });
+
+        assertThat(said.lines().takeWhile(line -> !line.equals("^C")))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("REFUTED  "));
     }
 
     @Test

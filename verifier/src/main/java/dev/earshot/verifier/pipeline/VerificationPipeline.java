@@ -27,6 +27,7 @@ import dev.earshot.verifier.pipeline.verdicts.ProofGate;
 import dev.earshot.verifier.pipeline.verdicts.ProvisionalVerdicts;
 import dev.earshot.verifier.pipeline.verdicts.SearchFindings;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.session.VerificationBudget;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.session.Workers;
 import dev.earshot.verifier.prove.smt.Certificate;
@@ -121,6 +122,11 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
     }
 
     private Admitted<P> admitted(Read read) {
+        scheduler
+                .budget()
+                .open(services.scaled(
+                        VerificationBudget.usualFor(read.reading().system().orElseThrow())));
+
         // 2. Add what the claims rest on, the proofs of a sequence's parts, and auxiliary invariants.
         ReadProtocol<P> subject = new ReadProtocol<>(protocol, read.reading(), services);
         ClaimVerdicts<P> verdicts = new ClaimVerdicts<>(subject, read.output(), asked, certificates);
@@ -183,11 +189,14 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                         () -> diagnoses.of(admitted.verdicts().claims(), asked.isEmpty()));
     }
 
-    /** Verifies derived good rounds up to the gate, within so many units. */
+    /** Verifies derived good rounds up to the gate, within so many units and what is left of the budget. */
     private ClaimProver.Result proofOfDerived(Protocol<?> edited, String claim, long units) {
-        try (VerificationScheduler limited = scheduler.limitedTo(units)) {
+        VerificationScheduler limited =
+                scheduler.limitedTo(Math.min(units, scheduler.budget().left()));
+        try (limited) {
             return new VerificationPipeline<>(edited, Set.of(claim), setup.ofDerived(), limited).withCrashes(claim);
         } finally {
+            scheduler.budget().draw(limited.meter().spent());
             TranslationCache.withdraw(edited);
         }
     }

@@ -29,16 +29,29 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class OutageRuns<P extends RoundProcess<?, ?>> {
-    /** The smallest group with a quorum and a process outside it. */
-    private static final int FEWEST = 3;
+    /** How much is searched. */
+    public enum Extent {
+        /** For every algorithm whose invariants must be inferred. */
+        BRIEF(3, 2_000_000),
+        /** For claims that resist inference, and for code that cannot be read. */
+        THOROUGH(4, 20_000_000);
 
-    /** So many groups are searched, the smallest that the constraints allow. */
-    private static final int GROUPS = 3;
+        /** So many groups are searched, the smallest that the constraints allow. */
+        private final int groups;
+
+        /** The effort for each group, in the units of {@link SampledRuns.Stage#effort}. */
+        private final long effort;
+
+        Extent(int groups, long effort) {
+            this.groups = groups;
+            this.effort = effort;
+        }
+    }
+
+    /** The smallest group that can be split. */
+    private static final int FEWEST = 2;
 
     private static final int LARGEST = 32;
-
-    /** The effort for each group, in the units of {@link SampledRuns.Stage#effort}. */
-    private static final long EFFORT = 20_000_000;
 
     /** Parameters are drawn anew after so many runs. */
     private static final int RUNS_PER_DRAW = 8;
@@ -66,20 +79,24 @@ public final class OutageRuns<P extends RoundProcess<?, ?>> {
      * @param found is given each claim that is broken, with a shrunk and executed run
      */
     public static <P extends RoundProcess<?, ?>> void search(
-            Protocol<P> protocol, Set<String> claims, BooleanSupplier cancelled, BiConsumer<String, Trace> found) {
+            Protocol<P> protocol,
+            Set<String> claims,
+            Extent extent,
+            BooleanSupplier cancelled,
+            BiConsumer<String, Trace> found) {
         if (protocol.inputs().isKnown()) {
-            new OutageRuns<>(protocol, claims, cancelled, found).search();
+            new OutageRuns<>(protocol, claims, cancelled, found).search(extent);
         }
     }
 
-    private void search() {
+    private void search(Extent extent) {
         List<Integer> sizes = IntStream.rangeClosed(FEWEST, LARGEST)
                 .filter(parameters::allows)
-                .limit(GROUPS)
+                .limit(extent.groups)
                 .boxed()
                 .toList();
         for (int n : sizes) {
-            long rounds = EFFORT / (n * (n + 8L) * (4 + open.size()));
+            long rounds = extent.effort / (n * (n + 8L) * (4 + open.size()));
             while (rounds > 0 && !open.isEmpty() && !cancelled.getAsBoolean()) {
                 rounds -= sample(parameters.corner(n), n, rounds);
             }

@@ -50,12 +50,14 @@ public final class GuardWeakening {
     private final Options options;
     private final Reader reader;
     private final InferenceSettings inference;
+    private final ProofStore store;
     private volatile Verifier running;
     private volatile boolean isCancelled;
 
     /**
      * @param type the class of the processes, with its specification nested in it
      * @param claims the names of those that count; other invariants only serve the proofs
+     * @param store spares the second trial of an edit the proofs and the inference of the first
      */
     public GuardWeakening(
             Class<?> type,
@@ -63,17 +65,19 @@ public final class GuardWeakening {
             Set<String> claims,
             Options options,
             Reader reader,
-            InferenceSettings inference) {
+            InferenceSettings inference,
+            ProofStore store) {
         this.protocol = Protocol.of(type, parameters);
         this.claims = Set.copyOf(claims);
         this.options = options;
         this.reader = reader;
         this.inference = inference;
+        this.store = store;
     }
 
     /** Each guard in turn, while the others stay. */
     public Trials all(Progress progress) {
-        Trial asWritten = trial(protocol, options, ProofStore.none());
+        Trial asWritten = trial(protocol, options);
         List<Guard> guards = asWritten.isProved() ? Guard.of(protocol) : List.of();
         List<Tried> tried = new ArrayList<>();
         for (int i = 0; i < guards.size() && !isCancelled; i++) {
@@ -139,16 +143,14 @@ public final class GuardWeakening {
     private Trial trial(Guard.Edit edit) {
         try {
             Protocol<?> changed = edited(edit);
-            // so the second trial repeats neither the proofs nor the search for invariants
-            ProofStore store = ProofStore.inMemory();
-            Trial first = trial(changed, options.validating(0), store);
-            return first.isProved() ? trial(changed, options, store) : first;
+            Trial first = trial(changed, options.validating(0));
+            return first.isProved() ? trial(changed, options) : first;
         } catch (ProtocolException e) {
             return new Trial(Sweep.Finding.UNKNOWN, e.getMessage(), Optional.empty());
         }
     }
 
-    private Trial trial(Protocol<?> changed, Options how, ProofStore store) {
+    private Trial trial(Protocol<?> changed, Options how) {
         running = inference.appliedTo(new Verifier(how, new UntilRefuted(), reader, store));
         if (isCancelled) {
             running.cancel();

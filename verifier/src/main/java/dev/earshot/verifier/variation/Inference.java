@@ -12,9 +12,12 @@ import dev.earshot.verifier.infer.clauses.StateAccessPaths;
 import dev.earshot.verifier.infer.search.InvariantSearch;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.session.Session;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.store.ProofStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -50,9 +53,14 @@ public final class Inference {
         }
     }
 
+    /** The part of a {@link Result} that the search gives, as the store keeps it. */
+    record Found(List<String> statements, int candidates, int states, int counterexamples, boolean isExhausted) {}
+
     /** Who asks for inference waits longer than a verification does. */
     private static final long EFFORT = 4 * InvariantSearch.EFFORT;
 
+    private final Options options;
+    private final TaskResultCache results;
     private final Progress progress;
     private final Reader reader;
     private final Prover prover;
@@ -61,12 +69,14 @@ public final class Inference {
     private final Verifier inferring;
 
     /** An inference that ends in a verification with these options. */
-    public Inference(Options options, Progress progress, Reader reader) {
+    public Inference(Options options, Progress progress, Reader reader, ProofStore store) {
+        this.options = options;
 
         this.progress = progress;
         this.reader = reader;
         this.prover = new Prover(options.proving());
-        this.verifier = new Verifier(options, progress, reader);
+        this.verifier = new Verifier(options, progress, reader, store);
+        this.results = new TaskResultCache(store, () -> prover.isCancelled() || prover.stoppedByClock() > 0);
         this.inferring = verifier.inferring(true);
     }
 
@@ -100,15 +110,41 @@ public final class Inference {
         if (system == null) {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol), false);
         }
-        Session session = new Session(system, prover);
-        InvariantSearch.InferenceResult found = InvariantSearch.run(
-                protocol, Instances.of(protocol)::among, session, prover, ignored, EFFORT, progress::at);
+        // the statements quote names, which the key of a system lacks
+        Found found = results.of(
+                        Found.class,
+                        () -> List.of(
+                                new ProtocolCodeDigests(whole).ofAll(),
+                                whole.identity(),
+                                system,
+                                system.print(),
+                                ignored,
+                                options.proving()))
+                .orElse(() -> searched(protocol, system, ignored));
         return new Result(
                 found.statements(),
                 found.candidates(),
                 found.states(),
                 found.counterexamples(),
                 verified(protocol, system, kept, found.statements()),
+                found.isExhausted());
+    }
+
+    private <P extends RoundProcess<?, ?>> Found searched(
+            Protocol<P> protocol, RoundSystem system, Set<String> ignored) {
+        InvariantSearch.InferenceResult found = InvariantSearch.run(
+                protocol,
+                Instances.of(protocol)::among,
+                new Session(system, prover),
+                prover,
+                ignored,
+                EFFORT,
+                progress::at);
+        return new Found(
+                found.statements(),
+                found.candidates(),
+                found.states(),
+                found.counterexamples(),
                 found.ending() == InvariantSearch.StopReason.EXHAUSTED);
     }
 

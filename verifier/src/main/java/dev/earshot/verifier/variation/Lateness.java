@@ -35,6 +35,7 @@ import dev.earshot.verifier.prove.obligation.VerdictScopeBuilder;
 import dev.earshot.verifier.prove.session.Session;
 import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.LateMessages.Monotone;
 import java.util.ArrayList;
@@ -83,12 +84,12 @@ public final class Lateness {
 
     /** A question that is answered with this effort, from the stated invariants. */
     public Lateness(Options options, Reader reader) {
-        this(options, reader, InferenceSettings.OFF);
+        this(options, reader, InferenceSettings.OFF, ProofStore.none());
     }
 
     /** A question that is answered with this effort. */
-    public Lateness(Options options, Reader reader, InferenceSettings inference) {
-        this.verifier = inference.appliedTo(new Verifier(options, Progress.none(), reader));
+    public Lateness(Options options, Reader reader, InferenceSettings inference, ProofStore store) {
+        this.verifier = inference.appliedTo(new Verifier(options, Progress.none(), reader, store));
         this.infers = inference.infers();
         this.reader = reader;
         this.seed = options.validationSeed();

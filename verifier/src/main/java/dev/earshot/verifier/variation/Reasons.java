@@ -13,11 +13,13 @@ import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.Session;
 import dev.earshot.verifier.prove.session.Workers;
 import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.validation.PremiseCheck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,13 +77,18 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
 
     /** Proves the claims, and looks at what the proofs used. No counterexamples are searched. */
     public static Reasons of(Reader reader, Protocol<?> protocol, Options options, Progress progress) {
-        return of(reader, protocol, options, progress, UnaryOperator.identity());
+        return of(reader, protocol, options, progress, ProofStore.none(), UnaryOperator.identity());
     }
 
     /** The same after a verification of all claims, whose inferred lemmas are explained like stated invariants. */
     public static Reasons after(
-            Report verified, Reader reader, Protocol<?> protocol, Options options, Progress progress) {
-        return of(reader, protocol, options, progress, system -> ClaimAccounting.withLemmas(verified, system));
+            Report verified,
+            Reader reader,
+            Protocol<?> protocol,
+            Options options,
+            Progress progress,
+            ProofStore store) {
+        return of(reader, protocol, options, progress, store, system -> ClaimAccounting.withLemmas(verified, system));
     }
 
     private static Reasons of(
@@ -89,6 +96,7 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
             Protocol<?> protocol,
             Options options,
             Progress progress,
+            ProofStore store,
             UnaryOperator<RoundSystem> addLemmas) {
         Reading reading = reader.read(protocol);
         if (reading.system().isEmpty()) {
@@ -102,27 +110,37 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
             List<ProofObligation> obligations = session.proofObligations();
             new PremiseCheck<>(protocol, reading.read().orElseThrow(), stated, system, obligations)
                     .run(reading.constants(), options.validationSeed(), options.validationCases(), prover::isCancelled);
-            List<Optional<Set<String>>> used =
-                    workers.all(obligations, ProofObligation::name, obligation -> used(session, obligation));
+            TaskResultCache results = new TaskResultCache(store, () -> prover.stoppedByClock() > 0);
+            List<Optional<Set<String>>> used = workers.all(
+                    obligations, ProofObligation::name, obligation -> used(session, obligation, results, options));
             return new Explained(system, obligations, used).reasons();
         }
     }
 
     /** The labels of the hypotheses that are enough; empty if there is no proof. */
-    private static Optional<Set<String>> used(Session session, ProofObligation obligation) {
+    private static Optional<Set<String>> used(
+            Session session, ProofObligation obligation, TaskResultCache results, Options options) {
         List<Sequent> ways = new ArrayList<>(obligation.alternatives());
         session.composed().of(obligation).ifPresent(composed -> ways.add(composed.sequent()));
         for (Sequent sequent : ways) {
-            if (session.prove(sequent) instanceof Outcome.Proved proof) {
-                Set<String> labels = new LinkedHashSet<>();
-                for (Labelled hypothesis : session.needed(sequent, proof)) {
-                    labels.add(hypothesis.label());
-                }
-                return Optional.of(labels);
+            // the key of a sequent has no labels
+            Used used = results.of(Used.class, () -> List.of(sequent, labels(sequent.hypotheses()), options.proving()))
+                    .orElse(() -> session.prove(sequent) instanceof Outcome.Proved proof
+                            ? new Used(true, labels(session.needed(sequent, proof)))
+                            : new Used(false, List.of()));
+            if (used.isProved()) {
+                return Optional.of(new LinkedHashSet<>(used.labels()));
             }
         }
         return Optional.empty();
     }
+
+    private static List<String> labels(List<Labelled> hypotheses) {
+        return hypotheses.stream().map(Labelled::label).toList();
+    }
+
+    /** The hypotheses that the proof of one sequent needs, as the store keeps them. */
+    record Used(boolean isProved, List<String> labels) {}
 
     /** Sorts what was used by claims. */
     private record Explained(RoundSystem system, List<ProofObligation> obligations, List<Optional<Set<String>>> used) {

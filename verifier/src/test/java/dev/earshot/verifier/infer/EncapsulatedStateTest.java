@@ -9,6 +9,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.Inference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class EncapsulatedStateTest {
 
     /** The statements, which have been compiled and proved. */
     private String inferred(String update) throws Exception {
-        Inference.Result found = new Inference(ToyBudget.options(), Progress.none(), Reader.create())
+        Inference.Result found = new Inference(ToyBudget.options(), Progress.none(), Reader.create(), ProofStore.none())
                 .infer(compiled(update), Map.of(), Set.of());
 
         assertThat(found.report().exitCode()).isZero();

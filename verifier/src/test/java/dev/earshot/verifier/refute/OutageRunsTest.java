@@ -26,7 +26,7 @@ class OutageRunsTest {
     void a_run_is_found_in_the_smallest_group_and_shrunk() {
         Map<String, Trace> runs = new HashMap<>();
 
-        OutageRuns.search(expiring, Set.of("agreement"), () -> false, runs::put);
+        OutageRuns.search(expiring, Set.of("agreement"), OutageRuns.Extent.THOROUGH, () -> false, runs::put);
 
         assertThat(runs).containsOnlyKeys("agreement").allSatisfy((claim, run) -> {
             assertThat(run.violation().orElseThrow().claim()).isEqualTo(claim);

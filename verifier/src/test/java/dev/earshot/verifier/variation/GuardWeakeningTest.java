@@ -12,6 +12,7 @@ import dev.earshot.specs.StateClaim;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.store.ProofStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,8 @@ class GuardWeakeningTest {
                         Set.of(claims),
                         ToyBudget.options(50),
                         Reader.create(),
-                        InferenceSettings.OFF)
+                        InferenceSettings.OFF,
+                        ProofStore.inMemory())
                 .all(Progress.none());
     }
 
@@ -144,7 +146,13 @@ class GuardWeakeningTest {
     @Test
     void an_edit_that_is_stricter_or_changes_a_claim_through_a_field_is_marked() {
         GuardWeakening weakening = new GuardWeakening(
-                Capped.class, Map.of(), Set.of("small"), ToyBudget.options(20), Reader.create(), InferenceSettings.OFF);
+                Capped.class,
+                Map.of(),
+                Set.of("small"),
+                ToyBudget.options(20),
+                Reader.create(),
+                InferenceSettings.OFF,
+                ProofStore.inMemory());
 
         List<GuardWeakening.Tried> guards = weakening.all(Progress.none()).guards();
 

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies an algorithm as {@code earshot verify} does, with the same caches. */
@@ -52,7 +53,7 @@ final class VerifyTask {
         }
 
         @Override
-        public void deriving() {
+        public void deriving(IntSupplier percentLeft) {
             hasBegun = false;
             activity.accept("deriving good rounds");
         }

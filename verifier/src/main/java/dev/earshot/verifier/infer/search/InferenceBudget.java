@@ -3,7 +3,6 @@ package dev.earshot.verifier.infer.search;
 import dev.earshot.verifier.logic.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.prove.smt.IncrementalModelFinder;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 
 /**
  * Counts the work of a search in the solver's units of effort. Work in Java is charged at fixed prices, so that the
@@ -61,7 +60,13 @@ final class InferenceBudget {
     /** How much of the other work the listener was told of. */
     private long told;
 
-    private LongConsumer worked = units -> {};
+    /** What the listener was not asked to afford: the charges for lemmas that were given up, which are no work. */
+    private long penalties;
+
+    /** How much work the listener was asked to afford. */
+    private long afforded;
+
+    private InvariantSearchListener listener = (done, total, task) -> {};
     private int setbacks;
     private EvaluationMeter evaluations = new EvaluationMeter();
 
@@ -82,9 +87,9 @@ final class InferenceBudget {
         evaluations = meter;
     }
 
-    /** Has the listener told of all work but the solver's, as it is done. */
-    void tell(LongConsumer listener) {
-        worked = listener;
+    /** Has the listener told of the work, as it is done. */
+    void tell(InvariantSearchListener follower) {
+        listener = follower;
     }
 
     /**
@@ -107,7 +112,9 @@ final class InferenceBudget {
     /** Charges for a lemma that is given up, and more for each further one. A search that gives up many seldom succeeds. */
     void giveUpLemma() {
         setbacks++;
-        spend(Math.max(1, setbacks - USUAL_SETBACKS + 1) * (units / LEMMAS_GIVEN_UP));
+        long penalty = Math.max(1, setbacks - USUAL_SETBACKS + 1) * (units / LEMMAS_GIVEN_UP);
+        penalties += penalty;
+        spend(penalty);
     }
 
     boolean isCancelled() {
@@ -138,8 +145,10 @@ final class InferenceBudget {
         spent += more;
         long untold = spent() - solving - told;
         told += untold;
-        worked.accept(untold);
-        if (spent() > limit || isCancelled()) {
+        listener.worked(untold);
+        long work = spent() - penalties - afforded;
+        afforded += work;
+        if (!listener.affords(work) || spent() > limit || isCancelled()) {
             throw new BudgetSpentException();
         }
     }

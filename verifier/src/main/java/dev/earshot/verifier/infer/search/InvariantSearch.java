@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /** The whole search for the invariants that a protocol lacks. Its result is not trusted. */
 public final class InvariantSearch {
-    /** The usual budget, in units of effort. */
+    /** The most for one pass with the usual options, in units of effort. */
     public static final long EFFORT = 100_000_000;
 
     /** In smaller groups no quorum differs from all processes. */
@@ -213,7 +213,7 @@ public final class InvariantSearch {
         StateAccessPaths parts = new StateAccessPaths(protocol, system);
         ClauseGrammar grammar = DeepStack.call(() -> new ClauseGrammar(system, parts));
         budget.include(grammar.work);
-        budget.tell(progress::worked);
+        budget.tell(progress);
         Map<Integer, List<Protocol<P>>> made = new HashMap<>();
         IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
         InductionGoals goals = new InductionGoals(system.unguided(), pass);

@@ -6,18 +6,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Follows a search on its thread. It can influence the search only by cancelling the prover. */
+/** Follows a search on its thread. It can end the search, by cancelling the prover or by refusing it further work. */
 @FunctionalInterface
 public interface InvariantSearchListener extends Workers.Told {
     /**
      * The search turns to an obligation.
      *
-     * @param spent the effort so far; another thread may get an earlier figure
+     * @param spent the effort of this search so far
      */
     default void pursues(ProofObligation obligation, LongSupplier spent) {}
 
     /** The search has done work that no solver counts, at its price in the solver's units. */
     default void worked(long units) {}
+
+    /** The search has done so much further work, the solver's included. Returns whether it may go on. */
+    default boolean affords(long units) {
+        return true;
+    }
 
     /** The prover begins its long attempts at the lemma with this name; without a name, it has ended them. */
     default void triesAtLength(Optional<String> lemma) {}

@@ -74,7 +74,7 @@ public final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
                 claims.stream().allMatch(claim -> claim.verdict().isGood() || BESIDE.contains(claim.kind()));
         TerminationAnswers answers = TerminationAnswers.NONE;
         if (areAll && maySucceed && prover.isPresent() && lacksTermination(problem.protocol())) {
-            services.progress().deriving();
+            services.progress().deriving(services.budget()::percentLeft);
             answers = DerivedTermination.ofDeciding(problem, services, prover.get());
         }
         for (GoodPhases<P> phases : problem.protocol().spec().terminations()) {
@@ -96,7 +96,7 @@ public final class TerminationDiagnoses<P extends RoundProcess<?, ?>> {
                 || services.scheduler().isCancelled()) {
             return TerminationAnswers.of(diagnosis);
         }
-        services.progress().deriving();
+        services.progress().deriving(services.budget()::percentLeft);
         TerminationAnswers found = DerivedTermination.of(problem, services, phases, prover.get());
         if (!found.derived().isEmpty()) {
             return new TerminationAnswers(

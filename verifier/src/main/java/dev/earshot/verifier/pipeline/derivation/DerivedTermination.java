@@ -7,17 +7,18 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.LivenessRequirements;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.explore.question.BareTermination;
 import dev.earshot.verifier.explore.termination.SmallGroups;
 import dev.earshot.verifier.explore.termination.StableFindings;
 import dev.earshot.verifier.explore.termination.TerminationWording;
 import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
+import dev.earshot.verifier.pipeline.derivation.search.FoundRounds;
 import dev.earshot.verifier.pipeline.derivation.search.GoodRoundDerivation;
 import dev.earshot.verifier.pipeline.derivation.search.RoundCondition;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
+import dev.earshot.verifier.prove.cache.LastFindings;
 import dev.earshot.verifier.refute.Instances;
 import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationAnswers;
@@ -42,7 +43,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
     /** Rounds that are refuted so often are taken to grow with n or with a parameter. */
     private static final int MOST_PROOFS = 3;
 
-    /** The units for a proof. One that fails then costs about two cold proofs of LastVoting. */
+    /** The most units for a proof. One that fails then costs about two cold proofs of LastVoting. */
     private static final long EFFORT = 48_000_000;
 
     /**
@@ -92,7 +93,11 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                 .stored();
     }
 
+    /** An answer that depends on the last good rounds of {@code watch} is kept out of the store. */
     private TerminationAnswers stored() {
+        if (services.setup().last().isPresent()) {
+            return searched();
+        }
         return StoredAnswers.of(
                 services.results()
                         .of(
@@ -139,7 +144,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
         String why = GoodRoundDerivation.MOST_PHASES
                 + " phases in which all hear all do not suffice with every choice of coordinators";
         for (int proofs = 0; proofs < MOST_PROOFS && !services.scheduler().isCancelled(); proofs++) {
-            Optional<List<RoundCondition>> rounds = search.weakest();
+            Optional<List<RoundCondition>> rounds = weakest(search);
             if (rounds.isEmpty()) {
                 break;
             }
@@ -173,11 +178,18 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
                 : answer(wording.withoutGoodRounds(search.stable(true), why));
     }
 
+    private Optional<List<RoundCondition>> weakest(GoodRoundDerivation<P> search) {
+        Optional<LastFindings> last = services.setup().last();
+        String subject = problem.className() + "." + claim;
+        Optional<FoundRounds> found = search.weakest(last.flatMap(it -> it.of(FoundRounds.class, subject)));
+        found.filter(any -> !services.scheduler().isCancelled())
+                .ifPresent(rounds -> last.ifPresent(it -> it.keep(subject, rounds)));
+        return found.map(FoundRounds::rounds);
+    }
+
     /** @param units for the usual options, with whose effort they grow */
     private ClaimProver.Result verified(DerivedClaim candidate, long units) {
-        long allowed =
-                units * services.options().runningInAll() / Options.usual().runningInAll();
-        return candidate.verify(problem.lemmas().withoutSteps().statements(), allowed, prover);
+        return candidate.verify(problem.lemmas().withoutSteps().statements(), services.scaled(units), prover);
     }
 
     private TerminationAnswers answer(TerminationDiagnosis diagnosis) {
@@ -200,6 +212,9 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
         result.needs().ifPresent(needs -> needs.remarksBelowClaim().forEach(it -> remarks.add("progress: " + it)));
         String java = candidate.java(result.needs().flatMap(LivenessRequirements::claimable));
         remarks.addAll(privateFieldsIn(java));
+        if (!result.verdict().isGood() && services.budget().isSpent()) {
+            remarks.add("the budget was spent before their proof; --effort raises it");
+        }
         TerminationAnswers blocking = TerminationAnswers.NONE;
         // a condition sees one round, and so cannot ask for the same live processes in several
         boolean needsAll = search.needsAll(rounds);

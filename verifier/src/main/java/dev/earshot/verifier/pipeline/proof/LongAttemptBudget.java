@@ -25,7 +25,10 @@ final class LongAttemptBudget {
         this(earlier, false);
     }
 
-    /** @param isPostponed whether inference comes first, so that no obligation which it may help gets a long attempt */
+    /**
+     * @param isPostponed whether inference comes first, or a claim is refuted, so that no obligation which rests on
+     *     invariants gets a long attempt
+     */
     LongAttemptBudget(List<Future<Map<ProofObligation, ObligationDecision>>> earlier, boolean isPostponed) {
         this.isPostponed = isPostponed;
         this.earlier = List.copyOf(earlier);

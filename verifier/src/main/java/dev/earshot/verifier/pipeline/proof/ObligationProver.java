@@ -248,7 +248,7 @@ public final class ObligationProver {
         return isOverruled(decided) ? Optional.empty() : Optional.of(confirmed(decided));
     }
 
-    /** Decides the obligations, and passes over those that these refuted claims make needless. */
+    /** Decides the obligations. It passes over those that these refuted claims make needless, and gives the others only short attempts. */
     public ObligationDecisions decide(Set<String> broken) {
         return checked(decideProvisionally(broken, false));
     }
@@ -372,7 +372,8 @@ public final class ObligationProver {
                 .sorted(Comparator.comparing((List<ProofObligation> sharing) -> !isFoundation(sharing))
                         .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
-                    LongAttemptBudget budget = new LongAttemptBudget(foundations, pass.postponesLong());
+                    LongAttemptBudget budget = new LongAttemptBudget(
+                            foundations, pass.postponesLong() || !pass.broken().isEmpty());
                     Future<Map<ProofObligation, ObligationDecision>> task =
                             scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, pass, budget));
                     tasks.add(task);

@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.refute.OutageRuns;
 import dev.earshot.verifier.refute.SampledRuns;
 import dev.earshot.verifier.verdict.account.ClaimStatus;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
@@ -78,7 +79,7 @@ public record RefusedCodeSearch(Map<String, Trace> runs, String note) {
                 searched.addAll(explore(protocol, claims, STATES * options.states(), explored, cancelled, attempts));
             }
             if (sampled.runs().isEmpty() && !explored.isRefuted() && RunSearchLimits.affordsSampling(options)) {
-                new OutageEngine(protocol, cancelled)
+                new OutageEngine(protocol, OutageRuns.Extent.THOROUGH, cancelled)
                         .traced(
                                 attempts,
                                 "refused/outages",

@@ -18,12 +18,16 @@ public enum RunSearch {
     BESIDE_COORDINATOR,
     /** A few random runs. */
     BRIEF_SAMPLE,
+    /** A few random runs with long outages, which reach what happens only after many phases. */
+    BRIEF_OUTAGES,
     /** Explores more states, where the solver cannot express the claims or some claim is refuted already. */
     DEEP_EXPLORATION,
     /** Four phases among five processes, where a quorum can hold three different states. */
     LARGER_GROUP,
     /** Six phases among the fewest processes, which gives logs the time to grow apart. */
     SIX_PHASES,
+    /** Many random runs with long outages. */
+    OUTAGES,
     /** Two phases with a further block, for liars or for coordinators that take turns. */
     FOUR_BLOCKS,
     /** Explores the good rounds of a termination after prefixes of any length, in each small group. */
@@ -33,7 +37,5 @@ public enum RunSearch {
     /** The same for an operation that throws. */
     THROWING_CODE,
     /** Many random runs. */
-    THOROUGH_SAMPLE,
-    /** Random runs with long outages. They come last, since any other run is easier to read. */
-    OUTAGES
+    THOROUGH_SAMPLE
 }

@@ -6,6 +6,7 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.runs.RunSearchEngine.Coverage;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.refute.OutageRuns;
 import dev.earshot.verifier.refute.blocks.BlockBounds.Restriction;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.function.BooleanSupplier;
@@ -21,6 +22,7 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
     final RunSearchEngine lateStalls;
     final BoundedModelChecking<P> bounded;
     final RunSearchEngine sampling;
+    final RunSearchEngine briefOutages;
     final RunSearchEngine outages;
     final RunSearchEngine disjointQuorums;
 
@@ -44,7 +46,8 @@ final class RunSearchEngines<P extends RoundProcess<?, ?>> {
         this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
         this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
         this.sampling = new RandomSamplingEngine(protocol, findings, cancelled);
-        this.outages = new OutageEngine(protocol, cancelled);
+        this.briefOutages = new OutageEngine(protocol, OutageRuns.Extent.BRIEF, cancelled);
+        this.outages = new OutageEngine(protocol, OutageRuns.Extent.THOROUGH, cancelled);
         this.disjointQuorums = new DisjointQuorumEngine<>(system, instances, cancelled);
         this.lateStalls = new LateStallEngine<>(instances, cancelled);
     }

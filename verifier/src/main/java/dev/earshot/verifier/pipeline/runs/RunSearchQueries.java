@@ -77,6 +77,7 @@ final class RunSearchQueries {
             case BESIDE_COORDINATOR ->
                 amongBlocks(search, properties(), 4, Restriction.ONE_COORDINATOR, limits.share(4));
             case BRIEF_SAMPLE -> sample(search, everything(), Stage.BRIEF, Set.of());
+            case BRIEF_OUTAGES -> sampleOutages(search, engines.briefOutages);
             case DEEP_EXPLORATION -> exploreDeeply();
             case LARGER_GROUP ->
                 amongFew(search, claims.goals(), Math.max(fewest + 1, LARGEST_EXPLORED), 4, limits.share(6));
@@ -94,7 +95,7 @@ final class RunSearchQueries {
                                 n,
                                 limits.options().runningInAll()));
             case THOROUGH_SAMPLE -> sampleThoroughly();
-            case OUTAGES -> sampleOutages();
+            case OUTAGES -> sampleOutages(search, engines.outages);
         }
     }
 
@@ -107,7 +108,7 @@ final class RunSearchQueries {
             case STALLED_TERMINATIONS -> !isRefuted;
             case DISJOINT_QUORUMS, THREE_BLOCKS, FOUR_PHASES, LARGER_GROUP, THOROUGH_SAMPLE, OUTAGES -> seeksFault;
             case BESIDE_COORDINATOR -> seeksFault && hasCoordinators();
-            case SIX_PHASES, FOUR_BLOCKS, LATE_STALLS -> seeksFault && !isRefuted;
+            case BRIEF_OUTAGES, SIX_PHASES, FOUR_BLOCKS, LATE_STALLS -> seeksFault && !isRefuted;
             case BRIEF_SAMPLE -> examinesAll && limits.affordsSampling();
             case DEEP_EXPLORATION ->
                 isRefuted || coverage(RunSearch.FOUR_PHASES).stream().allMatch(Coverage.INEXPRESSIBLE::equals);
@@ -222,9 +223,9 @@ final class RunSearchQueries {
         }
     }
 
-    private void sampleOutages() {
+    private void sampleOutages(RunSearch search, RunSearchEngine engine) {
         Set<String> names = engines.findings.isRefuted() ? claims.goals() : everything();
-        ask(RunSearch.OUTAGES, engines.outages, new RunSearchQuery(Goal.BREAK, names, Bounds.NONE, Budget.of(0)));
+        ask(search, engine, new RunSearchQuery(Goal.BREAK, names, Bounds.NONE, Budget.of(0)));
     }
 
     private void sample(RunSearch search, Set<String> names, Stage stage, Set<String> minor) {

@@ -150,7 +150,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
     public boolean refutesAfter(Suspicion suspicion) {
         switch (suspicion) {
             case FALSE_LEMMA -> queries.make(RunSearch.FOUR_BLOCKS);
-            case LONG_INFERENCE -> searchThrough(RunSearch.SIX_PHASES);
+            case LONG_INFERENCE -> searchThrough(RunSearch.OUTAGES);
             case OPEN_GOOD_ROUND -> queries.make(RunSearch.LATE_STALLS);
         }
         return findings.isRefuted();
@@ -158,7 +158,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
 
     /** Makes the rest of the searches, and the costly ones for smaller runs. */
     public void complete() {
-        searchThrough(RunSearch.OUTAGES);
+        searchThrough(RunSearch.THOROUGH_SAMPLE);
         minimiser.byBoundedModelChecking();
     }
 

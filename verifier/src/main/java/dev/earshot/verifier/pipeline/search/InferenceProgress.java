@@ -99,8 +99,13 @@ final class InferenceProgress implements InvariantSearchListener {
     public void pursues(ProofObligation obligation, LongSupplier spent) {
         spentSoFar = spent;
         pursued = Optional.of(obligation);
-        services.progress().resisting(obligation.name(), () ->
-                (int) Math.max(0, 100 - 100 * spent.getAsLong() / Math.max(1, effort)));
+        services.progress().resisting(obligation.name(), services.budget()::percentLeft);
+    }
+
+    @Override
+    public boolean affords(long units) {
+        services.budget().draw(units);
+        return !services.budget().isSpent();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.earshot.verifier.pipeline.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.infer.clauses.UnspokenFields;
 import dev.earshot.verifier.infer.search.InvariantSearch;
 import dev.earshot.verifier.infer.search.InvariantSearchListener;
@@ -46,7 +45,7 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
-    /** Told results get only this share of the budget: their lemmas are simple, and a false goal uses it all up. */
+    /** Told results get at most this share of a pass: their lemmas are simple, and a false goal uses it all up. */
     private static final double SHARE_OF_TOLD_RESULTS = 0.2;
 
     private final ProofProblem<P> stated;
@@ -77,6 +76,12 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
         @Override
         public void worked(long units) {
             services.scheduler().meter().spend(units);
+        }
+
+        @Override
+        public boolean affords(long units) {
+            services.budget().draw(units);
+            return !services.budget().isSpent();
         }
     }
 
@@ -135,8 +140,12 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
                 .orElse(proved);
     }
 
-    /** Goes on from the lemmas of a file. Nobody is told of a failure, since the search without them follows. */
+    /**
+     * Goes on from the lemmas of a file. Nobody is told of a failure, since the search without them follows. The budget
+     * grows by this pass, so that a stale file takes nothing from that search.
+     */
     SystemProofs<P> searchedFrom(SystemProofs<P> known) {
+        services.budget().add(effort());
         return search(known, any -> true, InvariantSearch.Pass.BY_PHASES, (open, reason) -> {})
                 .proofs()
                 .get();
@@ -172,13 +181,13 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Goes on from these proofs without composing rounds, with a new budget. A composed goal takes many lemmas at a time, and a
+     * Goes on from these proofs without composing rounds, with what is left of the budget. A composed goal takes many lemmas at a time, and a
      * false one among them undoes the choice. The result counts only if it proves more, and all that was proved.
      *
      * @param claims those that are tried again, besides what all claims rest on
      */
     private SystemProofs<P> searchedByRounds(SystemProofs<P> known, Set<String> claims) {
-        if (services.scheduler().isCancelled()) {
+        if (services.scheduler().isCancelled() || services.budget().isSpent()) {
             return known;
         }
         services.progress().inferringByRounds();
@@ -259,9 +268,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     }
 
     private long effort() {
-        double share =
-                (double) services.options().runningInAll() / Options.usual().runningInAll();
-        return (long) (share * InvariantSearch.EFFORT);
+        return services.scaled(InvariantSearch.EFFORT);
     }
 
     /** Searches for the obligations of the system that have none of these names. */

@@ -131,7 +131,7 @@ public final class ProofStages<P extends RoundProcess<?, ?>> {
         // 5. Inference, and the long proofs that have waited for it.
         inferInvariants(attempt);
         refutation.show(runs.broken());
-        if (expectsInference && hasNoNewLemmas(attempt)) {
+        if (expectsInference && hasNoNewLemmas(attempt) && model.leftOut().isEmpty()) {
             attempt.use(prover.withLongAttempts(
                     attempt.proofs().decisions(), runs.broken().keySet()));
         }
@@ -294,11 +294,15 @@ public final class ProofStages<P extends RoundProcess<?, ?>> {
         // a run makes most counterexamples to induction needless, and costs less than finding them all
         runs.searchThrough(RunSearch.BESIDE_COORDINATOR);
         refutation.show(runs.broken());
-        if (runs.broken().keySet().stream().allMatch(this::isTermination)
-                && !leftOut(runs.broken()).isEmpty()) {
+        if (breakOnlyTerminations(runs.broken())) {
             return false;
         }
         runs.afterCounterexamples(prover.refuted(runs.broken().keySet()));
+        runs.searchThrough(RunSearch.BRIEF_OUTAGES);
+        refutation.show(runs.broken());
+        if (breakOnlyTerminations(runs.broken())) {
+            return false;
+        }
         if (mayInfer()
                 && runs.broken().isEmpty()
                 && prover.firstRefuted(ProofObligation::restsOnInvariants).isPresent()) {
@@ -310,11 +314,18 @@ public final class ProofStages<P extends RoundProcess<?, ?>> {
         return false;
     }
 
+    /** Whether the steps begin again without the broken claims, so that no further search is needed now. */
+    private boolean breakOnlyTerminations(Map<String, Trace> broken) {
+        return broken.keySet().stream().allMatch(this::isTermination)
+                && !leftOut(broken).isEmpty();
+    }
+
     /** Decides every obligation. The bounded check waits unless all are proved, since inference may replace the proofs. */
     private ProofAttempt<P> decide(FirstExploration<P> exploration, boolean expectsInference) {
         RunSearches<P> runs = exploration.await();
+        boolean isBesideRefuted = !model.leftOut().isEmpty();
         ObligationDecisions provisional =
-                prover.decideProvisionally(runs.broken().keySet(), expectsInference);
+                prover.decideProvisionally(runs.broken().keySet(), expectsInference || isBesideRefuted);
         progress.tellAll(provisional);
         ObligationDecisions decisions = provisional.areProved() ? prover.checked(provisional) : provisional;
         ProofAttempt<P> attempt = new ProofAttempt<>(new SystemProofs<>(problem, decisions), exploration, lemmaFile);

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * @param <P> the processes
  */
 public final class SavedLemmas<P extends RoundProcess<?, ?>> {
+    /** The lemmas that have last proved everything under {@code watch}, and the text that the file had then. */
+    private record LastLemmas(String text, String ofFile) {}
+
     private static final int QUOTED_CHARS = 160;
 
     private final ProofProblem<P> stated;
@@ -41,7 +44,11 @@ public final class SavedLemmas<P extends RoundProcess<?, ?>> {
     private final List<String> problems = new ArrayList<>();
     private final List<InvariantSearch.Invariant> invariants = new ArrayList<>();
     private List<InvariantSearch.GoodRoundLemma> steps = List.of();
-    private String text = "";
+    private String ofFile = "";
+
+    /** The lemmas that are tried: those of the file, or the last ones of {@code watch}. */
+    private final String text;
+
     private boolean isParsed;
 
     /** @param whole the system with the claims that are not asked for, too */
@@ -52,10 +59,17 @@ public final class SavedLemmas<P extends RoundProcess<?, ?>> {
         this.whole = whole;
         this.folder = folder;
         try {
-            text = folder.isPresent() ? folder.get().read(stated.protocol()) : "";
+            ofFile = folder.isPresent() ? folder.get().read(stated.protocol()) : "";
         } catch (IOException | RuntimeException e) {
             problems.add(String.valueOf(e.getMessage()));
         }
+        this.text = services.setup()
+                .last()
+                .filter(any -> folder.isPresent())
+                .flatMap(last -> last.of(LastLemmas.class, stated.className()))
+                .filter(last -> last.ofFile().equals(ofFile))
+                .map(LastLemmas::text)
+                .orElse(ofFile);
     }
 
     /** Parses the text when its lemmas are first needed, so that a run in a small group does not wait for that. */
@@ -168,13 +182,18 @@ public final class SavedLemmas<P extends RoundProcess<?, ?>> {
         if (folder.isEmpty()) {
             return List.of();
         }
+        if (proofs.isAllProved() && !proofs.problem().lemmas().isEmpty()) {
+            services.setup()
+                    .last()
+                    .ifPresent(last -> last.keep(stated.className(), new LastLemmas(textOf(proofs), ofFile)));
+        }
         String name = "the lemma file " + folder.get().file(stated.protocol()).getFileName();
         if (folder.get().saves()
                 && isFinal
-                && !(text.isEmpty() && proofs.problem().lemmas().isEmpty())) {
-            String next = proofs.problem().lemmas().text(stated.protocol(), stated.system());
+                && !(ofFile.isEmpty() && proofs.problem().lemmas().isEmpty())) {
+            String next = textOf(proofs);
             if ((hasFalseInvariant || !proofs.isAllProved())
-                    && !next.lines().toList().containsAll(text.lines().toList())) {
+                    && !next.lines().toList().containsAll(ofFile.lines().toList())) {
                 return List.of(name + " is not replaced while a claim is open, since it would lose lemmas");
             }
             try {
@@ -186,9 +205,14 @@ public final class SavedLemmas<P extends RoundProcess<?, ?>> {
         }
         parse();
         return problems.stream()
+                .filter(any -> text.equals(ofFile))
                 .limit(1)
                 .map(it -> it.substring(0, Math.min(it.length(), QUOTED_CHARS)).replaceAll("\\p{C}", "?"))
                 .map(it -> name + " is not used in full (" + it + "); renew it with earshot verify --save-lemmas")
                 .toList();
+    }
+
+    private String textOf(SystemProofs<P> proofs) {
+        return proofs.problem().lemmas().text(stated.protocol(), stated.system());
     }
 }

@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline.setup;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
+import dev.earshot.verifier.prove.session.VerificationBudget;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 
 /**
@@ -18,7 +19,7 @@ public record VerificationServices(VerificationSetup setup, TaskResultCache resu
                 setup,
                 new TaskResultCache(
                         setup.store(),
-                        () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0,
+                        () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0 || scheduler.lacksLaws(),
                         scheduler.attempts()),
                 scheduler);
     }
@@ -33,6 +34,16 @@ public record VerificationServices(VerificationSetup setup, TaskResultCache resu
 
     public InferenceMode inference() {
         return setup.inference();
+    }
+
+    /** What is left for the searches of this verification. */
+    public VerificationBudget budget() {
+        return scheduler.budget();
+    }
+
+    /** These units of the usual options, in proportion to the effort of those in force. */
+    public long scaled(long units) {
+        return (long) ((double) options().runningInAll() / Options.usual().runningInAll() * units);
     }
 
     /** Whether this verification takes the step. */

@@ -4,6 +4,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.SecondSolver;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.prove.cache.LastFindings;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
@@ -15,6 +16,7 @@ import java.util.Optional;
  *
  * @param help what it finds out about termination
  * @param mode what the verification is for; the options add {@link VerificationMode#QUICK}
+ * @param last what is tried before a search, under {@code watch}
  */
 public record VerificationSetup(
         Options options,
@@ -25,7 +27,8 @@ public record VerificationSetup(
         InferenceMode inference,
         Optional<LemmaDirectory> lemmas,
         TerminationHelp help,
-        VerificationMode mode) {
+        VerificationMode mode,
+        Optional<LastFindings> last) {
     /** One for a full verification that does not diagnose. */
     public VerificationSetup(
             Options options,
@@ -35,7 +38,17 @@ public record VerificationSetup(
             Optional<SecondSolver> second,
             InferenceMode inference,
             Optional<LemmaDirectory> lemmas) {
-        this(options, progress, reader, store, second, inference, lemmas, TerminationHelp.NONE, VerificationMode.FULL);
+        this(
+                options,
+                progress,
+                reader,
+                store,
+                second,
+                inference,
+                lemmas,
+                TerminationHelp.NONE,
+                VerificationMode.FULL,
+                Optional.empty());
     }
 
     /** Whether the verification takes the step. */
@@ -46,27 +59,33 @@ public record VerificationSetup(
     /** The setup for a verification within this one, of which the user sees only what it leads to. */
     public VerificationSetup within(VerificationMode inner) {
         return new VerificationSetup(
-                options, Progress.none(), reader, store, second, inference, lemmas, TerminationHelp.NONE, inner);
+                options, Progress.none(), reader, store, second, inference, lemmas, TerminationHelp.NONE, inner, last);
     }
 
     /** The same in this mode. */
     public VerificationSetup with(VerificationMode other) {
-        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, help, other);
+        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, help, other, last);
     }
 
     /** The same with this help. */
     public VerificationSetup with(TerminationHelp other) {
-        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other, mode);
+        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other, mode, last);
     }
 
     /** The same with this store. */
     public VerificationSetup with(ProofStore other) {
-        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help, mode);
+        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help, mode, last);
+    }
+
+    /** The same, which tries these findings first, and adds its own. */
+    public VerificationSetup with(LastFindings other) {
+        return new VerificationSetup(
+                options, progress, reader, store, second, inference, lemmas, help, mode, Optional.of(other));
     }
 
     /** The same with this inference, and these saved lemmas for it. */
     public VerificationSetup with(InferenceMode other, Optional<LemmaDirectory> saved) {
-        return new VerificationSetup(options, progress, reader, store, second, other, saved, help, mode);
+        return new VerificationSetup(options, progress, reader, store, second, other, saved, help, mode, last);
     }
 
     /** The setup for the proof of derived good rounds, whose specification has the inferred lemmas already. */

@@ -33,6 +33,7 @@ public final class VerificationScheduler implements AutoCloseable {
     private final List<VerificationScheduler> trials = new CopyOnWriteArrayList<>();
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private final EffortMeter meter = new EffortMeter();
+    private final VerificationBudget budget = new VerificationBudget();
     private final OverruledProofs overruled = new OverruledProofs();
     private final AtomicInteger known = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
@@ -175,10 +176,32 @@ public final class VerificationScheduler implements AutoCloseable {
         return meter;
     }
 
+    /** What is left for the searches of the verification. */
+    public VerificationBudget budget() {
+        return budget;
+    }
+
+    /** Whether the budget has ended the proof of a law of quorums, so that a goal may have failed for want of it. */
+    public boolean lacksLaws() {
+        synchronized (provers) {
+            return forLaws != null && forLaws.isCancelled();
+        }
+    }
+
+    private void spendOnLaws(long units) {
+        meter.spend(units);
+        budget.draw(units);
+        synchronized (provers) {
+            if (forLaws != null && budget.isSpent()) {
+                forLaws.cancel();
+            }
+        }
+    }
+
     private Prover sharingLaws(Settings settings, LongConsumer spent, AttemptTrace trace) {
         synchronized (provers) {
             if (forLaws == null) {
-                forLaws = cancelledWithAll(new Prover(Settings.USUAL, meter::spend, attempts));
+                forLaws = cancelledWithAll(new Prover(Settings.USUAL, this::spendOnLaws, attempts));
             }
             return new Prover(settings, spent, trace, Optional.of(forLaws));
         }

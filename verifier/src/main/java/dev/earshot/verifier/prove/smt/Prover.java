@@ -253,7 +253,7 @@ public final class Prover {
             stage = strategy.stage();
             if (isHarder && !mayGoOn.getAsBoolean()) {
                 // before the last stage there have been long attempts, whose failure is the reason
-                cut = stage == Stage.LONG ? "other open claims have used up the budget" : "";
+                cut = stage == Stage.LONG ? "another claim is open or refuted" : "";
                 break;
             }
             if (isHarder) {

@@ -18,6 +18,7 @@ import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.thresholds.DerivedCondition.Limit;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.io.IOException;
@@ -97,7 +98,12 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the code cannot be read, or has no parameter or too many
      */
     public ThresholdDerivation(
-            Protocol<P> protocol, Set<String> selected, Options options, Progress progress, Reader reader) {
+            Protocol<P> protocol,
+            Set<String> selected,
+            Options options,
+            Progress progress,
+            Reader reader,
+            ProofStore store) {
         int parameters = protocol.parameters().size();
         if (parameters == 0) {
             throw new ProtocolException(
@@ -117,8 +123,8 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         this.progress = progress;
         this.prover = new Prover(options.proving());
         // a refutation there only excludes a point, and is not shown
-        this.verifier =
-                new Verifier(options, (done, total, task) -> progress.at(done, total, task), reader).inferring(true);
+        this.verifier = new Verifier(options, (done, total, task) -> progress.at(done, total, task), reader, store)
+                .inferring(true);
         this.ranges = new ParameterRanges(system);
         this.form = ConditionForm.of(parameters);
         this.grid = PointGrid.of(form, ranges);

@@ -26,6 +26,7 @@ import dev.earshot.verifier.prove.session.Session;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.refute.Instances;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.Inference;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +214,8 @@ class InvariantSearchTest {
     @Tag("medium")
     @Test
     void the_java_of_objects_and_optional_numbers_compiles_and_is_proved() {
-        Inference.Result found = new Inference(Options.usual().validating(5), Progress.none(), Reader.create())
+        Inference.Result found = new Inference(
+                        Options.usual().validating(5), Progress.none(), Reader.create(), ProofStore.none())
                 .infer(Relay.class, Map.of(), Set.of());
 
         Verification.of(found.report()).assertProved();

@@ -12,11 +12,21 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.pipeline.Verifications;
+import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.VerificationSetup;
+import dev.earshot.verifier.prove.cache.LastFindings;
+import dev.earshot.verifier.prove.session.VerificationScheduler;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.attempts.Attempt;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +74,14 @@ class SecondPassTest {
     private final List<Attempt> attempts = new CopyOnWriteArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
 
+    private final List<Integer> percentsLeft = new CopyOnWriteArrayList<>();
+
     private final Progress progress = new Progress() {
+        @Override
+        public void resisting(String obligation, IntSupplier percentLeft) {
+            percentsLeft.add(percentLeft.getAsInt());
+        }
+
         @Override
         public void at(int done, int total, String task) {}
 
@@ -108,6 +125,49 @@ class SecondPassTest {
                 .extracting(Report.ClaimReport::name)
                 .containsExactly("even");
         assertThat(report.inferred()).isNotEmpty();
+        assertThat(percentsLeft).isSortedAccordingTo(Comparator.reverseOrder());
+        assertThat(percentsLeft.get(percentsLeft.size() - 1)).isLessThan(100);
+    }
+
+    @Test
+    void a_search_ends_with_the_budget_and_is_not_repeated() {
+        VerificationSetup setup = new VerificationSetup(
+                ToyBudget.options(),
+                progress,
+                Reader.create(),
+                ProofStore.none(),
+                Optional.empty(),
+                InferenceMode.PROVE,
+                Optional.empty());
+        Protocol<TwiceInPhase> protocol =
+                Protocol.of(TwiceInPhase::new, spec -> spec.property("counts", g -> g.forAll(p -> p.heardBefore >= 0)));
+
+        try (VerificationScheduler scheduler = setup.scheduler()) {
+            scheduler.budget().open(1);
+
+            assertThat(Verifications.verify(protocol, Set.of(), setup, scheduler)
+                            .exitCode())
+                    .isEqualTo(2);
+        }
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void the_last_lemmas_spare_the_next_search() {
+        Verifier watching = new Verifier(ToyBudget.options(), progress, Reader.create())
+                .withLemmas(Path.of("target", "no-lemmas"), false)
+                .startingFrom(new LastFindings());
+        Protocol<TwiceInPhase> protocol =
+                Protocol.of(TwiceInPhase::new, spec -> spec.property("counts", g -> g.forAll(p -> p.heardBefore >= 0)));
+        Report first = watching.verify(protocol);
+        assertThat(goals("by-phases")).isNotEmpty();
+        attempts.clear();
+
+        Report second = watching.verify(protocol);
+
+        assertThat(second.exitCode()).isZero();
+        assertThat(second.inferred()).isEqualTo(first.inferred());
+        assertThat(goals("by-phases")).isEmpty();
     }
 
     @Test

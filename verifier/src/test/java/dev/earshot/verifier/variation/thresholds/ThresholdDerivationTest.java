@@ -21,6 +21,7 @@ import dev.earshot.verifier.family.Variant;
 import dev.earshot.verifier.family.VariantShape;
 import dev.earshot.verifier.infer.search.TenVotes;
 import dev.earshot.verifier.refute.blocks.OneStepWithLiars;
+import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -86,7 +87,12 @@ class ThresholdDerivationTest {
 
     private static void assertDerived(Protocol<?> protocol, String inequality) {
         DerivedCondition derived = new ThresholdDerivation<>(
-                        protocol, Set.of("agreement"), Options.usual(), Progress.none(), Reader.create())
+                        protocol,
+                        Set.of("agreement"),
+                        Options.usual(),
+                        Progress.none(),
+                        Reader.create(),
+                        ProofStore.none())
                 .derive();
 
         assertThat(derived.inequalities()).singleElement().satisfies(part -> {

@@ -92,19 +92,48 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
         return text;
     }
 
-    /** The good rounds; empty if {@link #MOST_PHASES} phases in which all hear all are too few, or no group can be searched. */
-    public Optional<List<RoundCondition>> weakest() {
+    /**
+     * The good rounds; empty if {@link #MOST_PHASES} phases in which all hear all are too few, or no group can be searched.
+     *
+     * @param last those before an edit, which are tried first
+     */
+    public Optional<FoundRounds> weakest(Optional<FoundRounds> last) {
+        return last.filter(this::isStillBest)
+                .or(this::strongest)
+                .map(it -> found(weakened(it.rounds()), it.met()))
+                .filter(any -> !searchedSizes().isEmpty());
+    }
+
+    /** Whether the rounds suffice, while neither fewer rounds nor fewer live processes do. */
+    private boolean isStillBest(FoundRounds last) {
+        int count = last.rounds().size();
+        return last.equals(found(last.rounds(), last.met()))
+                && !isRefuted(last.rounds())
+                && (count == 1 || isRefuted(Collections.nCopies(count - 1, last.stable())))
+                && IntStream.range(0, order.thresholds().size())
+                        .map(i -> last.met() & ~(1 << i))
+                        .filter(fewer -> fewer != last.met())
+                        .allMatch(fewer -> isRefuted(Collections.nCopies(MOST_PHASES * perPhase, order.stable(fewer))));
+    }
+
+    private FoundRounds found(List<RoundCondition> rounds, int met) {
+        return new FoundRounds(
+                rounds, order.thresholds().stream().map(String::valueOf).toList(), order.stable(met), met);
+    }
+
+    /** The fewest rounds of the weakest stable network that suffices. */
+    private Optional<FoundRounds> strongest() {
         int met = order.every();
         Optional<List<RoundCondition>> rounds = fewest(order.stable(met));
         for (int i = 0; rounds.isPresent() && i < order.thresholds().size(); i++) {
             int fewer = met & ~(1 << i);
-            Optional<List<RoundCondition>> found = fewest(order.stable(fewer));
-            if (found.isPresent()) {
+            Optional<List<RoundCondition>> enough = fewest(order.stable(fewer));
+            if (enough.isPresent()) {
                 met = fewer;
-                rounds = found;
+                rounds = enough;
             }
         }
-        return rounds.map(this::weakened).filter(any -> !searchedSizes().isEmpty());
+        return rounds.isEmpty() ? Optional.empty() : Optional.of(found(rounds.get(), met));
     }
 
     /** The fewest rounds with this condition that suffice. */
