@@ -25,7 +25,7 @@ public record Screen(boolean isColoured, int columns) {
     private static final Pattern VERDICT =
             Pattern.compile("(PROVED\\b|REACHED\\b|(?<=  )(?:holds|held|reached|exercised)(?=  ))"
                     + "|(REFUTED\\b|FAILED\\b|VACUOUS\\b|NOTHING CLAIMED|(?<=  )refuted(?=  ))"
-                    + "|(UNKNOWN\\b|UNDECIDED\\b|NOT INDUCTIVE|NOT PROVED|proved, given|not examined|warning:"
+                    + "|(UNKNOWN\\b|UNDECIDED\\b|NOT INDUCTIVE|NOT PROVED|proved, given|skipped until|warning:"
                     + "|(?<=  )(?:undecided|not refuted|not reached)(?= ))");
 
     private static final List<String> COLOURS = List.of("\u001b[1;32m", "\u001b[1;31m", "\u001b[1;33m");

@@ -70,7 +70,7 @@ class ProgressLinesTest {
         String line = lineOf(CHAIR);
 
         assertThat(line)
-                .isEqualTo(GOOD + "tolerate no crash in the worst case, and require that in-turn(0) is live,"
+                .isEqualTo(GOOD + "tolerate no crash in the worst case, and require that p0 is live,"
                         + " and that more than n/2 processes are live");
         assertThat(misses(CHAIR, line, 5)).isEmpty();
     }

@@ -43,9 +43,10 @@ public final class RootCauses {
      * A claim that needs no look before its cause is mended.
      *
      * @param isUnexamined whether the verification has left it aside
+     * @param isStated whether the author has stated it, so that Earshot has not added it
      * @hidden
      */
-    public record Consequence(ClaimReport claim, ClaimReport cause, boolean isUnexamined) {
+    public record Consequence(ClaimReport claim, ClaimReport cause, boolean isUnexamined, boolean isStated) {
         /** Why it does not hold, as a clause. */
         public String reason() {
             if (isUnexamined) {
@@ -70,7 +71,11 @@ public final class RootCauses {
                     .filter(cause -> isUnexamined ? cause.verdict() instanceof Verdict.Refuted : follows(claim, cause))
                     .findFirst()
                     .ifPresentOrElse(
-                            cause -> consequences.add(new Consequence(claim, cause, isUnexamined)),
+                            cause -> consequences.add(new Consequence(
+                                    claim,
+                                    cause,
+                                    isUnexamined,
+                                    ClaimList.stated(report).contains(claim))),
                             () -> causes.add(claim));
         }
     }

@@ -3,6 +3,7 @@ package dev.earshot.verifier.report;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  * Tells in the algorithm's terms what goes wrong in a run.
  *
  * <pre>
- *   p2 decided 1 in round 1, and p0 decided 0 in round 2
+ *   p2 decided 1 in round 1; p0 decided 0 in round 2
  *   first bad assignment: p0 sets decision=0 in round 2   MajorityVote.java:43
  * </pre>
  *
@@ -131,15 +132,25 @@ public final class RunStory {
                     .forEach(cell -> concerned.add(cell.process()));
         }
         concerned.add(last.process());
-        List<String> clauses = concerned.stream()
+        List<Pid> named = concerned.stream()
                 .distinct()
                 .filter(p -> !changesOfOutput(p).isEmpty())
-                .sorted(Comparator.comparingInt(p -> changesOfOutput(p).get(0).round()))
-                .map(this::outputsOf)
+                .sorted(Comparator.comparingInt(p -> lastChanges(p, 1).get(0).round()))
                 .toList();
-        return clauses.size() <= NAMED
-                ? String.join(", and ", clauses)
-                : String.join(", ", clauses.subList(0, NAMED)) + ", and so on";
+        // where outputs are compared with each other, an earlier one would only distract
+        int shown = named.size() == 1 || isOfStep() ? 2 : 1;
+        return named.stream().limit(NAMED).map(p -> outputsOf(p, shown)).collect(Collectors.joining("; "))
+                + (named.size() > NAMED ? "; and so on" : "");
+    }
+
+    private boolean isOfStep() {
+        return protocol.spec().claims().stream()
+                .anyMatch(claim -> claim.name().equals(violation.claim()) && claim.kind() == Claim.Kind.STEP);
+    }
+
+    private List<RunStep> lastChanges(Pid p, int count) {
+        List<RunStep> changes = changesOfOutput(p);
+        return changes.subList(Math.max(0, changes.size() - count), changes.size());
     }
 
     private List<RunStep> changesOfOutput(Pid p) {
@@ -148,10 +159,9 @@ public final class RunStory {
                 .toList();
     }
 
-    /** As in {@code p2 decided 1 in round 1, then 0 in round 2}; of more outputs, the last two. */
-    private String outputsOf(Pid p) {
-        List<RunStep> changes = changesOfOutput(p);
-        return changes.subList(Math.max(0, changes.size() - 2), changes.size()).stream()
+    /** As in {@code p2 decided 1 in round 1, then 0 in round 2}, for the last two outputs. */
+    private String outputsOf(Pid p, int count) {
+        return lastChanges(p, count).stream()
                 .map(step -> step.cells().get(p.index()).output().orElse("nothing") + " " + when(step))
                 .collect(Collectors.joining(", then ", p + (isDeciding() ? " decided " : " output "), ""));
     }

@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.verdict.Premise;
+import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import dev.earshot.verifier.verdict.account.OverallOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,12 +147,20 @@ final class TextReport {
                 .count();
         long open = causes.causes().size() + causes.consequences().size() - 1 - refuted;
         return report.protocol() + "." + cause.name() + " (" + RootCauses.where(cause) + ") is "
-                + cause.verdict().strength() + badAssignment(cause.verdict())
-                + TerminationText.diagnosis(report, cause)
-                        .map(it -> ": " + it.headline())
-                        .orElse("")
+                + finding(cause.verdict(), TerminationText.diagnosis(report, cause))
                 + others(refuted, "refuted") + others(open, "not proved")
                 + ClosingSentence.besideRefuted(report).map(it -> "; " + it).orElse("");
+    }
+
+    /** The run that blocks is another than that which refutes the claim, so only its size is named. */
+    private static String finding(Verdict verdict, Optional<TerminationDiagnosis> diagnosis) {
+        return diagnosis
+                .filter(it -> it.answer() == TerminationDiagnosis.Answer.BLOCKS)
+                .flatMap(it ->
+                        it.lasso().map(run -> "REFUTED: for n=" + run.schedule().n() + ", " + it.headline()))
+                .orElseGet(() -> verdict.strength()
+                        + badAssignment(verdict)
+                        + diagnosis.map(it -> ": " + it.headline()).orElse(""));
     }
 
     private static String badAssignment(Verdict verdict) {

@@ -77,7 +77,7 @@ class RunStoryTest {
 
         assertThat(RunStory.sentences(run))
                 .containsExactly(
-                        "p1 decided 3 in round 2, then 4 in round 3, and p0 decided 3 in round 3",
+                        "p0 decided 3 in round 3; p1 decided 4 in round 3",
                         "first bad assignment: p0 sets decision=3 in round 3" + at("decide(x);"));
     }
 

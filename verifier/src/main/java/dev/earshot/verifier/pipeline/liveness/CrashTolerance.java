@@ -3,6 +3,8 @@ package dev.earshot.verifier.pipeline.liveness;
 import dev.earshot.specs.CrashBound;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Function;
+import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
@@ -74,7 +76,7 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
 
     private static CrashTolerance ofQuorums(List<LiveQuorum> quorums) {
         if (quorums.stream().anyMatch(LiveQuorum::needsAll)) {
-            return new CrashTolerance(NONE, List.of(), "tolerate no crash");
+            return new CrashTolerance(NONE, List.of(), "need all n processes");
         }
         String crashes =
                 quorums.isEmpty() ? "fewer than n" : joined(quorums.stream().map(LiveQuorum::crashes));
@@ -157,10 +159,31 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
     /** The text of a condition without a formula, if it is about certain processes. */
     private static Optional<String> inWords(Condition condition) {
         Term formula = LiveProcessTerms.bySize(condition.formula());
+        Optional<String> named = nameOfLive(formula);
+        if (named.isPresent()) {
+            return Optional.of(named.get() + " is live");
+        }
         if (condition.isOfActors() || (formula instanceof Apply it && it.is(LiveProcessTerms.LIVE))) {
             return Optional.of(text(condition));
         }
         return LiveProcessTerms.allButFirst(formula).map(first -> "all processes but the first " + first + " are live");
+    }
+
+    /** Who the formula says is live, if that is the process of a fixed position or the coordinator of a fixed phase. */
+    private static Optional<String> nameOfLive(Term formula) {
+        if (formula instanceof Apply live
+                && live.is(LiveProcessTerms.LIVE)
+                && live.argument(0) instanceof Apply process
+                && process.arity() == 1
+                && process.argument(0) instanceof Literal number) {
+            if (process.is(Function.IN_TURN)) {
+                return Optional.of("p" + number);
+            }
+            if (process.is(Vocabulary.COORDINATOR)) {
+                return Optional.of("the coordinator of phase " + number);
+            }
+        }
+        return Optional.empty();
     }
 
     private static String byName(Condition condition) {

@@ -126,7 +126,7 @@ public final class RunTable {
     private boolean showsSilent() {
         for (RunStep step : run.steps().subList(window.firstStep(), window.lastStep() + 1)) {
             for (Pid p : window.processes()) {
-                if (!RunCaptions.silent(run, step, p).isEmpty()) {
+                if (!RunCaptions.silent(run, step, p).isEmpty() && !isMute(step)) {
                     return true;
                 }
             }
@@ -269,16 +269,40 @@ public final class RunTable {
                         || index == window.firstStep()
                         || !step.coordinators()
                                 .equals(run.steps().get(index - 1).coordinators()));
-        String heading = RunCaptions.heading(run, step);
-        return named
-                ? List.of(heading, "  coord " + RunCaptions.processes(step.coordinators(), run.n()))
-                : List.of(heading);
+        List<String> lines = new ArrayList<>(List.of(RunCaptions.heading(run, step)));
+        if (named) {
+            lines.add("  coord " + RunCaptions.processes(step.coordinators(), run.n()));
+        }
+        if (isMute(step)) {
+            lines.add("  nobody sends");
+        }
+        return lines;
+    }
+
+    /** Whether the processes would list silent senders in a round without any message. */
+    private boolean isMute(RunStep step) {
+        return step.heardOf().filter(heard -> heard.altered().isEmpty()).isPresent()
+                && step.cells().stream().allMatch(cell -> cell.sent().isEmpty())
+                && step.cells().stream()
+                        .anyMatch(cell ->
+                                !RunCaptions.silent(run, step, cell.process()).isEmpty());
+    }
+
+    /** In a round without any message, the heard-of set is named unless it has all processes. */
+    private List<String> received(RunStep step, Pid p) {
+        if (!isMute(step) || step.hasStopped(p)) {
+            return RunCaptions.received(run, step, p);
+        }
+        PidSet heard = RunCaptions.silent(run, step, p);
+        return heard.size() == run.n()
+                ? List.of()
+                : List.of("hears of " + (heard.isEmpty() ? "nobody" : RunCaptions.processes(heard, run.n())));
     }
 
     private Entry entry(int index, Pid p) {
         RunStep step = run.steps().get(index);
         ProcessStep cell = step.cells().get(p.index());
-        List<String> events = new ArrayList<>(RunCaptions.received(run, step, p));
+        List<String> events = new ArrayList<>(received(step, p));
         events.addAll(RunCaptions.altered(run, step, p));
         RunCaptions.coins(cell).ifPresent(events::add);
         List<String> results = new ArrayList<>();

@@ -163,7 +163,7 @@ class BesideRefutationTest {
                 .startsWith("REFUTED  Bystander.agreement   n=2, 4 rounds, executed\n")
                 .containsOnlyOnce("  init ")
                 .contains("\nREFUTED  Bystander.irrevocability ")
-                .contains("\nnot examined until \"agreement\" is fixed   3 claims: ")
+                .contains("\nskipped until \"agreement\" is fixed: \"validity\"\n")
                 .doesNotContain("UNKNOWN", "given");
         for (Format format : Format.values()) {
             assertThat(Reports.of(List.of(report)).render(format)).doesNotContain("NullPointerException");
