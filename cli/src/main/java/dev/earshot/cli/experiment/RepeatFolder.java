@@ -71,7 +71,7 @@ final class RepeatFolder {
     /** Refuses the copy of a study that another release ran, if its rules have kept only their name. */
     static void requireSameRules(Path studyFile, Experiment experiment) {
         Path script = studyFile.resolveSibling(SCRIPT);
-        Optional<String> changed = experiment.axes().get(Key.RULES).stream()
+        Optional<String> changed = experiment.axes().getOrDefault(Key.RULES, List.of()).stream()
                 .flatMap(rules -> RuleSet.changedIn(rules).stream())
                 .findFirst();
         try {
