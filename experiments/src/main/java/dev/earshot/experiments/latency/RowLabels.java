@@ -50,12 +50,14 @@ final class RowLabels {
                 .forEach(explained::add);
     }
 
-    /** Whether a column without a name has small whole numbers that repeat, as the number of a series or a flag does. */
+    /** Whether a column without a name has a few small whole numbers, as the number of a series or a flag does. */
     private static boolean hasCodes(ColumnLayout columns, int column) {
         List<String> cells = columns.cells(column);
+        int distinct = Set.copyOf(cells).size();
         return columns.name(column).isEmpty()
                 && cells.stream().allMatch(cell -> cell.matches("[0-9]{1,6}"))
-                && 2 * Set.copyOf(cells).size() <= cells.size();
+                && distinct <= Math.max(2, cells.size() / 4)
+                && distinct <= cells.size() / 2;
     }
 
     /** Compares a row that has a delay with the first one. */

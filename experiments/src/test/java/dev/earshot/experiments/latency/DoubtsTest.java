@@ -103,6 +103,17 @@ class DoubtsTest {
     }
 
     @Test
+    void the_number_of_a_series_tells_rows_apart_and_that_of_an_event_does_not() {
+        String vectors = "0 20 0.7¶0 37 0.9¶0 54 0.8¶1 20 100¶1 37 100¶1 54 100";
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SavedDelayFile.list(folder, vectors, "ms, column 3, skip 0"))
+                .withMessageContaining("line 1 has '0' where line 4 has '1'");
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, vectors, "ms, column 3, skip 0, metric 0")))
+                .containsOnlyKeys(0.7, 0.8, 0.9);
+    }
+
+    @Test
     void one_error_names_all_the_options_that_a_file_needs() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SavedDelayFile.open(folder, "measured", "delay_ms¶20¶0¶22", "")
