@@ -130,7 +130,7 @@ class SweepCommandTest {
                 "sweep Ate -P T=1|parameter E of Ate has no values; give it some, as in -P E=0..3",
                 "sweep Ate -P T=1 -P T=2|-P T=2: give each parameter of Ate once; it has T, E",
                 "sweep Ate -P T=0..999 -P E=0..999|-P E=0..999 makes more than 10000 points; narrow the ranges",
-                "sweep BenOr|BenOr has no parameters to sweep; make its thresholds final int fields marked @Parameter",
+                "sweep BenOr|BenOr has no parameters to sweep; make its thresholds int arguments of its constructor",
                 "verify Ate --stability 1|--stability compares seeds; give 2 or more, as in --stability 20"
             })
     void bad_ranges_are_refused(String line, String error) {

@@ -218,7 +218,7 @@ class ThresholdsCommandTest {
 
         assertThat(ran.err())
                 .contains("OneThirdRule has no parameters to derive a condition on;"
-                        + " make its thresholds final int fields marked @Parameter");
+                        + " make its thresholds int arguments of its constructor");
         assertThat(ran.exit()).isEqualTo(3);
     }
 }

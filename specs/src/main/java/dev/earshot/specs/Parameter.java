@@ -7,8 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a {@code final int} field that is the same at every process of a run and fixed by its operator: the number f
- * of faults tolerated, a threshold. The constructor takes the parameters in the order of the fields.
+ * Describes a parameter: an {@code int} that is the same at every process of a run and fixed by its operator, such as the
+ * number f of faults tolerated. It marks the field in which the constructor stores the argument.
+ *
+ * <p>The {@code int} arguments of an algorithm's constructor are its parameters, with or without this annotation. Only
+ * where your own supplier calls the constructor, as in {@code () -> new Vote(1)}, is an argument without it a constant.
  *
  * <p>{@link Spec#constrain} says which values are allowed; a proof is for all of them.
  */

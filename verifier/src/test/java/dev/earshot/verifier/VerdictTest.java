@@ -228,7 +228,11 @@ class VerdictTest {
             }
 
             @Override
-            public void update(Mailbox<Integer> in) {}
+            public void update(Mailbox<Integer> in) {
+                // so that neither field is read as a constant
+                first = 10_000_000;
+                sum = 23_000_000;
+            }
         }
 
         static final class Claims implements Specification<Far> {

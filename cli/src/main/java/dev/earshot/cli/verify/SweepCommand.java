@@ -140,7 +140,7 @@ public final class SweepCommand extends Question {
         Set<String> missing = new LinkedHashSet<>(Protocol.parameterTexts(type).keySet());
         if (missing.isEmpty()) {
             throw new InputException(type.getSimpleName()
-                    + " has no parameters to sweep; make its thresholds final int fields marked @Parameter");
+                    + " has no parameters to sweep; make its thresholds int arguments of its constructor");
         }
         List<Map<String, Integer>> grid = List.of(Map.of());
         for (String range : ranges) {

@@ -2,7 +2,11 @@ package dev.earshot.protocols.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A harmless edit keeps the safety proof, within three times the effort. No invariant is inferred. */
+/** A harmless edit keeps the safety proof, within three times the effort, and the derived good rounds. No invariant is inferred. */
 class HarmlessEditsTest {
     private static final int VARIANTS_OF_EACH = 32;
 
@@ -70,6 +74,45 @@ class HarmlessEditsTest {
                 .isEmpty();
     }
 
+    @Tag("medium")
+    @Test
+    void stored_thresholds_plain_constructors_and_switches_keep_the_proof_and_hide_no_bug() throws IOException {
+        List<Variant> everyday = List.of(
+                Variant.of("OneThird", SourceEdit.STORED),
+                Variant.of("Ate", SourceEdit.PLAIN),
+                Variant.of("Council", SourceEdit.SWITCH));
+
+        assertThat(missed(everyday)).isEmpty();
+        assertRefuted(everyday.stream().map(it -> it.with(SourceEdit.BUG)).toList());
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_derived_good_rounds_and_their_crash_bound_stay_the_same() throws IOException {
+        Variant plain = Variant.of("OneThird");
+        List<Variant> edited = List.of(
+                Variant.of("OneThird", SourceEdit.STORED, SourceEdit.INTEGER),
+                Variant.of("OneThird", SourceEdit.COORDINATED, SourceEdit.DIVIDE, SourceEdit.UNUSED));
+        try (CompiledVariants compiled = new CompiledVariants(
+                Stream.concat(Stream.of(plain), edited.stream()).toList(), folder)) {
+            DerivedRounds expected = derived(compiled.protocol(plain));
+
+            assertThat(expected.crashes()).contains("fewer than n/3");
+            for (Variant variant : edited) {
+                DerivedRounds actual = derived(compiled.protocol(variant));
+
+                assertThat(actual.isProved()).as(variant.name()).isTrue();
+                assertThat(actual.rounds()).as(variant.name()).isEqualTo(expected.rounds());
+                assertThat(actual.crashes()).as(variant.name()).isEqualTo(expected.crashes());
+            }
+        }
+    }
+
+    private static DerivedRounds derived(Protocol<?> protocol) {
+        Report report = new Verifier().deriving().verify(protocol);
+        return report.details().terminations().derived().get(0);
+    }
+
     /** Where an operand may be null, the two orders mean different things, and only the proof is kept. */
     @Tag("medium")
     @Test
@@ -111,9 +154,12 @@ class HarmlessEditsTest {
     @Tag("heavy")
     @Test
     void no_edit_hides_a_bug() throws IOException {
-        List<Variant> broken = Variant.ALGORITHMS.stream()
+        assertRefuted(Variant.ALGORITHMS.stream()
                 .flatMap(it -> Stream.of(Variant.of(it, SourceEdit.BUG), Variant.of(it, SourceEdit.values())))
-                .toList();
+                .toList());
+    }
+
+    private void assertRefuted(List<Variant> broken) throws IOException {
         try (CompiledVariants compiled = new CompiledVariants(broken, folder)) {
             for (Variant variant : broken) {
                 List<ObligationProof> proofs = ObligationProof.of(compiled.protocol(variant));

@@ -22,6 +22,14 @@ enum SourceEdit {
     INTEGER,
     /** An {@code Optional} replaces a flag and a value. */
     OPTIONAL,
+    /** {@code init} keeps the thresholds in fields. */
+    STORED,
+    /** The constructor puts its arguments, in another order, into fields that are neither final nor annotated. */
+    PLAIN,
+    /** A {@code switch} replaces the comparisons of a position. */
+    SWITCH,
+    /** The class has a coordinator, and never asks for it. */
+    COORDINATED,
     /** A guard is too weak. */
     BUG
 }

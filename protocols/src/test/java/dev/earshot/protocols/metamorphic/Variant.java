@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An algorithm with some edits. Its template is Java in which {@code #EDIT(a ~ b)} stands for b with that edit and for a
@@ -28,7 +29,8 @@ record Variant(String algorithm, Set<SourceEdit> edits) {
             "WriteOnce",
             "Echo",
             "Pbft",
-            "FastByzantine");
+            "FastByzantine",
+            "Council");
 
     private static final String IMPORTS = """
             import dev.earshot.specs.*;
@@ -65,6 +67,11 @@ record Variant(String algorithm, Set<SourceEdit> edits) {
             }
         }
         return List.copyOf(variants);
+    }
+
+    Variant with(SourceEdit edit) {
+        return new Variant(
+                algorithm, Stream.concat(edits.stream(), Stream.of(edit)).collect(Collectors.toSet()));
     }
 
     /** The name of its class. */

@@ -164,7 +164,7 @@ public final class HookedOutputView<P extends RoundProcess<?, ?>> implements Res
     private Protocol<P> protocolOf(ObjectCopies objects) {
         Protocol<P> known = copy;
         if (known == null) {
-            known = Protocol.of(() -> (P) objects.copy(original.make()), spec -> {});
+            known = Protocol.of(original.makerOfCopies(it -> (P) objects.copy(it)), spec -> {});
             copy = known;
         }
         return known;

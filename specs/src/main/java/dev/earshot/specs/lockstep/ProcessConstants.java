@@ -1,6 +1,5 @@
 package dev.earshot.specs.lockstep;
 
-import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
@@ -85,12 +84,12 @@ public final class ProcessConstants {
         return protocol.constants();
     }
 
-    /** @param standard makes the standard object for the same parameters, and throws if there is none */
+    /** @param standard gives the maker of the standard object for the same parameters, and throws if there is none */
     static ProcessConstants compared(
-            Supplier<? extends RoundProcess<?, ?>> maker, Supplier<? extends RoundProcess<?, ?>> standard) {
+            Supplier<? extends RoundProcess<?, ?>> maker, Supplier<Supplier<RoundProcess<?, ?>>> standard) {
         List<Constant> all = madeBy(maker);
         try {
-            Set<String> usual = keys(madeBy(standard));
+            Set<String> usual = keys(madeBy(standard.get()));
             return new ProcessConstants(
                     all,
                     Optional.of(
@@ -111,8 +110,8 @@ public final class ProcessConstants {
     }
 
     private static List<Constant> madeBy(Supplier<? extends RoundProcess<?, ?>> maker, boolean spellsAtoms) {
-        Set<String> ofNext = keys(read(maker.get(), spellsAtoms));
-        return read(maker.get(), spellsAtoms).stream()
+        Set<String> ofNext = keys(read(maker, spellsAtoms));
+        return read(maker, spellsAtoms).stream()
                 .map(it -> ofNext.contains(it.key())
                         ? it
                         : new Constant(it.name(), it.kind(), it.part(), it.field(), ConstantText.VARYING))
@@ -147,14 +146,16 @@ public final class ProcessConstants {
         return constants.stream().map(Constant::key).collect(Collectors.toSet());
     }
 
-    private static List<Constant> read(RoundProcess<?, ?> process, boolean spellsAtoms) {
+    private static List<Constant> read(Supplier<? extends RoundProcess<?, ?>> maker, boolean spellsAtoms) {
+        RoundProcess<?, ?> process = maker.get();
+        Set<String> parameters = ProcessMaker.parameters(maker, process).keySet();
         ProcessHost.bind(process, 1, Pid.of(0), Coordinators.rotating(1), Coins.none());
         List<SequencePart> parts = SequencePart.of(process).all().toList();
         ConstantWriter writer =
                 new ConstantWriter(parts.stream().map(part -> part.in(process)).toList(), spellsAtoms);
         List<Constant> constants = new ArrayList<>();
         for (SequencePart part : parts) {
-            addFields(part, part.in(process), writer, constants);
+            addFields(part, part.in(process), parameters, writer, constants);
             if (part.isSequence()) {
                 SequencePart first = part.part(SequenceSide.FIRST);
                 int phases = (first.end() - first.start() - first.order().opening())
@@ -166,10 +167,18 @@ public final class ProcessConstants {
         return constants;
     }
 
-    private static void addFields(SequencePart part, Object process, ConstantWriter writer, List<Constant> to) {
+    /** @param ofWhole the parameters of the whole process, whose fields are left out */
+    private static void addFields(
+            SequencePart part, Object process, Set<String> ofWhole, ConstantWriter writer, List<Constant> to) {
+        ClassParameters declared = ClassParameters.of(process.getClass());
+        Set<String> parameters = part.path().isEmpty() ? ofWhole : Set.of();
+        List<Field> stored =
+                parameters.stream().flatMap(it -> declared.field(it).stream()).toList();
+        Set<Field> effectivelyFinal =
+                declared.effectivelyFinal(part.path().isEmpty() ? ofWhole : declared.describedNames());
         Set<String> names = new HashSet<>();
         for (Field field : ConstantWriter.fields(process.getClass())) {
-            if (Loggers.isField(field) || (part.path().isEmpty() && field.isAnnotationPresent(Parameter.class))) {
+            if (Loggers.isField(field) || stored.contains(field)) {
                 continue;
             }
             Object value = Snapshot.read(field, process);
@@ -184,7 +193,7 @@ public final class ProcessConstants {
 
             to.add(new Constant(
                     part.prefix() + unique,
-                    StateFields.isState(field) ? Kind.INITIAL : Kind.FINAL,
+                    StateFields.isState(field) && !effectivelyFinal.contains(field) ? Kind.INITIAL : Kind.FINAL,
                     part,
                     Optional.of(field),
                     writer.of(value)));

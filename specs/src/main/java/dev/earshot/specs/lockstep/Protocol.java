@@ -8,7 +8,6 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
-import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundPredicate;
@@ -35,11 +34,9 @@ import dev.earshot.specs.engine.values.ProcessBoundary;
 import dev.earshot.specs.engine.values.Shape;
 import dev.earshot.specs.engine.values.TotalOrderCheck;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +64,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final StateFields<P> fields;
     private final List<Class<?>> rounds;
     private final List<String> roundNames;
+    /** The values of the parameters, even if they are {@linkplain #fixed fixed}. */
+    final Map<String, Integer> arguments;
+
     private final Map<String, Integer> parameters;
     private final Inputs inputs;
     private final TotalOrderCheck order;
@@ -126,11 +126,12 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         }
         this.type = (Class<P>) sample.getClass();
         this.scope = within == null ? TypeResolver.of(type) : within;
-        this.fields = StateFields.of(type, scope);
+        this.arguments = ProcessMaker.parameters(maker, sample);
+        this.fields = StateFields.of(type, scope, ClassParameters.of(type).effectivelyFinal(arguments.keySet()));
         PrintedLines.silenceSearches(type);
-        this.rounds = RoundFieldCheck.roundsOf(sample, !parameterFields(type).isEmpty(), StateFields::isStateOfRound);
+        this.rounds = RoundFieldCheck.roundsOf(sample, !arguments.isEmpty(), StateFields::isStateOfRound);
         this.roundNames = RoundNames.of(rounds);
-        this.parameters = isFixed ? Map.of() : parametersOf(sample);
+        this.parameters = isFixed ? Map.of() : arguments;
         this.inputs = Inputs.of(type);
         this.order = new TotalOrderCheck(type);
         this.spec = new Spec<>(rounds, RoundOrder.of(sample));
@@ -230,7 +231,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /**
      * The algorithm whose processes the supplier makes, with the specification that {@link SpecificationLookup#of}
-     * finds for its class, if any.
+     * finds for its class, if any. What the supplier passes to the constructor is fixed, except for the fields that
+     * {@link Parameter} describes.
      *
      * @throws ProtocolException if the class breaks a rule of the model
      */
@@ -274,7 +276,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public Protocol<P> withParameters(Map<String, Integer> values) {
         Supplier<RoundProcess<?, ?>> other = maker(type, values);
-        Supplier<P> typed = constants().isStandard() ? () -> type.cast(other.get()) : ownMaker(values);
+        Supplier<P> typed = constants().isStandard() ? ProcessMaker.mapped(other, type::cast) : ownMaker(values);
         if (parts.isEmpty()) {
             return linked(typed, Optional.of(same()), shipped);
         }
@@ -292,7 +294,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /** Only the supplier can make a process with its constants, and only for the parameters that it gives. */
     private Supplier<P> ownMaker(Map<String, Integer> values) {
-        if (!values.equals(parametersOf(make()))) {
+        if (!values.equals(arguments)) {
             String lost = constants().differences().orElse(constants().all()).stream()
                     .map(ProcessConstants.Constant::text)
                     .collect(Collectors.joining(", "));
@@ -305,8 +307,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     ProcessConstants constants() {
         if (constants == null) {
-            constants = ProcessConstants.compared(
-                    maker, () -> maker(type, parametersOf(make())).get());
+            constants = ProcessConstants.compared(maker, () -> maker(type, arguments));
         }
         return constants;
     }
@@ -346,43 +347,27 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     private static Supplier<RoundProcess<?, ?>> maker(Class<?> type, Map<String, Integer> parameters) {
-        List<Field> declared = parameterFields(type);
-        Object[] arguments = new Object[declared.size()];
-        for (int i = 0; i < arguments.length; i++) {
-            String name = declared.get(i).getName();
-            arguments[i] = parameters.get(name);
-            if (arguments[i] == null) {
-                // no value would mend a field that is refused
-                StateFields.refuseFields(type);
-                throw new ProtocolException("parameter " + name + " of " + type.getSimpleName() + " has no value ("
-                        + declared.get(i).getAnnotation(Parameter.class).value() + ")");
-            }
-        }
-        for (String name : parameters.keySet()) {
-            if (declared.stream().noneMatch(field -> field.getName().equals(name))) {
-                throw new ProtocolException(type.getSimpleName() + " has no parameter " + name + "; it has "
-                        + (declared.isEmpty()
-                                ? "none"
-                                : declared.stream().map(Field::getName).toList()));
-            }
-        }
-        Constructor<?> constructor = constructor(type, arguments.length);
-        return () -> (RoundProcess<?, ?>) make(constructor, arguments);
+        ClassParameters declared = ClassParameters.of(type);
+        Map<String, Integer> values = declared.ordered(parameters);
+        Constructor<?> constructor = declared.constructor()
+                .orElseThrow(() -> new ProtocolException(type.getName() + " has no constructor that takes "
+                        + (values.isEmpty()
+                                ? "only ints, or nothing; add one, whose arguments are then its parameters"
+                                : "its parameters " + values.keySet() + " and nothing else; add one")));
+        constructor.setAccessible(true);
+        Object[] arguments = values.values().toArray();
+        return new ProcessMaker<>(() -> (RoundProcess<?, ?>) make(constructor, arguments), values);
     }
 
-    private static Constructor<?> constructor(Class<?> type, int parameters) {
-        Class<?>[] ints = Collections.nCopies(parameters, int.class).toArray(Class<?>[]::new);
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(ints);
-            constructor.setAccessible(true);
-            return constructor;
-        } catch (NoSuchMethodException e) {
-            throw new ProtocolException(
-                    type.getName() + " has no constructor that takes its " + parameters
-                            + " parameters, the final int fields marked @Parameter, in the order declared; mark each"
-                            + " that it sets",
-                    e);
-        }
+    /**
+     * Makes the processes of this protocol, and hands each to a function that copies it. A protocol of these copies has
+     * the same parameters.
+     *
+     * @hidden
+     */
+    @Internal
+    public Supplier<P> makerOfCopies(UnaryOperator<P> copy) {
+        return ProcessMaker.mapped(maker, copy);
     }
 
     private static Object make(Constructor<?> constructor, Object... arguments) {
@@ -413,61 +398,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** In the order in which the constructor takes them: those that are inherited first. */
-    private static List<Field> parameterFields(Class<?> type) {
-        Class<?> parent = type.getSuperclass();
-        List<Field> found = parent == null ? new ArrayList<>() : parameterFields(parent);
-        for (Field field : LinkageErrorAdvice.linked("class " + type.getName(), type::getDeclaredFields)) {
-            if (field.isAnnotationPresent(Parameter.class)) {
-                if (field.getType() != int.class || !Modifier.isFinal(field.getModifiers())) {
-                    throw new ProtocolException("parameter " + field.getName() + " of " + type.getName()
-                            + " is not a final int field; declare it "
-                            + (field.getType() == boolean.class ? "as a final int that is 0 or 1" : "final")
-                            + ", set it in a constructor that takes it, and give its value as in -P "
-                            + field.getName() + "=1");
-                }
-                for (Field other : found) {
-                    if (other.getName().equals(field.getName())) {
-                        String owner = other.getDeclaringClass().getName();
-                        throw new ProtocolException("two parameters have the name " + field.getName() + ", in " + owner
-                                + " and in " + type.getName() + "; values are given by name, so rename one");
-                    }
-                }
-                field.setAccessible(true);
-                found.add(field);
-            }
-        }
-        return found;
-    }
-
-    private static Map<String, Integer> parametersOf(RoundProcess<?, ?> sample) {
-        Map<String, Integer> values = new LinkedHashMap<>();
-        for (Field field : parameterFields(sample.getClass())) {
-            try {
-                values.put(field.getName(), withinLimits(field, field.getInt(sample)));
-            } catch (IllegalAccessException e) {
-                throw new AssertionError("an accessible field is not accessible: " + field, e);
-            }
-        }
-        return Collections.unmodifiableMap(values);
-    }
-
-    private static int withinLimits(Field parameter, int value) {
-        if (Math.abs((long) value) > Limits.PARAMETER) {
-            throw new ProtocolException("parameter " + parameter.getName() + " of "
-                    + parameter.getDeclaringClass().getSimpleName() + " is " + value + "; it must be between -"
-                    + Limits.PARAMETER + " and " + Limits.PARAMETER + ", to rule out integer overflow");
-        }
-        return value;
-    }
-
-    /** The names and texts of a process class's parameters. */
+    /** The names and descriptions of a process class's parameters, in the order in which its constructor takes them. */
     public static Map<String, String> parameterTexts(Class<?> type) {
-        Map<String, String> texts = new LinkedHashMap<>();
-        for (Field field : parameterFields(type)) {
-            texts.put(field.getName(), field.getAnnotation(Parameter.class).value());
-        }
-        return texts;
+        return ClassParameters.of(type).texts();
     }
 
     /**
@@ -610,7 +543,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         return index;
     }
 
-    /** The parameters and their values, in the order declared. */
+    /** The parameters and their values, in the order in which the constructor takes them. */
     public Map<String, Integer> parameters() {
         return parameters;
     }

@@ -10,6 +10,7 @@ import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +28,11 @@ public final class ProtocolStructure {
     /** The protocol as a tree of parts. */
     public static SequencePart whole(Protocol<?> protocol) {
         return protocol.whole;
+    }
+
+    /** The values of the parameters, even if they are fixed. */
+    public static Map<String, Integer> arguments(Protocol<?> protocol) {
+        return protocol.arguments;
     }
 
     /** The two parts of a sequence as protocols of their own; else none. */

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -115,10 +116,16 @@ public final class StateFields<P> {
      *     non-final static
      */
     public static <P extends RoundProcess<?, ?>> StateFields<P> of(Class<P> type) {
-        return of(type, TypeResolver.of(type));
+        return described(type, TypeResolver.of(type));
     }
 
-    static <P> StateFields<P> of(Class<?> type, TypeResolver scope) {
+    /** Of a process that has only the parameters that the class describes. */
+    private static <P> StateFields<P> described(Class<?> type, TypeResolver scope) {
+        ClassParameters parameters = ClassParameters.of(type);
+        return of(type, scope, parameters.effectivelyFinal(parameters.describedNames()));
+    }
+
+    static <P> StateFields<P> of(Class<?> type, TypeResolver scope, Set<Field> effectivelyFinal) {
         List<Field> fields = new ArrayList<>();
         List<Field> constants = new ArrayList<>();
         for (Class<?> c = type; c != RoundProcess.class; c = c.getSuperclass()) {
@@ -131,7 +138,7 @@ public final class StateFields<P> {
                 if (Modifier.isStatic(field.getModifiers())) {
                     continue;
                 }
-                if (isState(field)) {
+                if (isState(field) && !effectivelyFinal.contains(field)) {
                     own.add(field);
                 } else {
                     constants.add(field);
@@ -173,12 +180,15 @@ public final class StateFields<P> {
                 }
             }
         }
-        return of(type.raw(), TypeResolver.of(type));
+        return described(type.raw(), TypeResolver.of(type));
     }
 
-    @SuppressWarnings("unchecked")
     static void refuseFields(Class<?> type) {
-        of((Class<RoundProcess<?, ?>>) type);
+        ClassParameters parameters = ClassParameters.of(type);
+        of(
+                type,
+                TypeResolver.of(type),
+                parameters.effectivelyFinal(parameters.texts().keySet()));
     }
 
     /** What separates processes with this state that exchange such values; null if all shapes are fixed. */

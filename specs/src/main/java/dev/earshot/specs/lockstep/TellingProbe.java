@@ -83,8 +83,7 @@ final class TellingProbe<P extends RoundProcess<?, ?>> {
 
     /** The algorithm with small values of its parameters, in rising order; the algorithm itself if it takes none. */
     private static <P extends RoundProcess<?, ?>> List<Protocol<P>> instances(Protocol<P> protocol) {
-        List<String> names =
-                List.copyOf(Protocol.parameterTexts(protocol.type()).keySet());
+        List<String> names = List.copyOf(protocol.arguments.keySet());
         int base = LARGEST_PARAMETER + 1;
         List<Protocol<P>> instances = new ArrayList<>();
         for (int code = 0;

@@ -101,13 +101,13 @@ class ProtocolTest {
         assertRefused(
                 WithoutConstructor.class,
                 Map.of("f", 1),
-                WithoutConstructor.class.getName() + " has no constructor that takes its 1 parameters, the final int"
-                        + " fields marked @Parameter, in the order declared; mark each that it sets");
+                WithoutConstructor.class.getName()
+                        + " has no constructor that takes its parameters [f] and nothing else; add one");
         assertRefused(
                 WithWrongParameter.class,
                 Map.of("f", 1),
                 "parameter f of " + WithWrongParameter.class.getName()
-                        + " is not a final int field; declare it final, set it in a constructor that takes it, and give its value as in -P f=1");
+                        + " is not an int field; declare it as an int, set it in a constructor that takes it, and give its value as in -P f=1");
         assertRefused(
                 Throwing.class,
                 Map.of(),

@@ -66,7 +66,7 @@ public final class FieldsUnaffectedByInitOverflow {
         return of(protocol, false);
     }
 
-    private static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol, boolean doubtsConstructor) {
+    static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol, boolean doubtsConstructor) {
         return DeepStack.call(() -> {
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Refusals refusals = new Refusals(new SourceLines(List.of()));

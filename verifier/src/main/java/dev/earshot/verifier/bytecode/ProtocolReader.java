@@ -55,7 +55,6 @@ import dev.earshot.verifier.logic.transition.StateVariable;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -63,6 +62,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -114,13 +114,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         });
         requireSameStart();
         InitialState initial = initial();
+        model.forgetReads();
         HandoverReader handover = new HandoverReader(machine, initial, this::start);
         List<RoundRelation> rounds = new ArrayList<>();
         for (int i = 0; i < protocol.rounds().size(); i++) {
             rounds.add(round(i, handover));
         }
         ClaimReader<P> claims = new ClaimReader<>(protocol.spec(), machine, protocol);
-        return new RoundSystem(
+        RoundSystem system = new RoundSystem(
                 protocol.name(),
                 model.variables(),
                 model.parameters(),
@@ -135,6 +136,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 SequentialCompositionFacts.of(
                         model.order().opening(), model.order().perPhase(), handover.operations),
                 machine.counters.found(model));
+        return model.constantFields().statedIn(system);
     }
 
     /** A constant of one process must be the same in the next one that is made. */
@@ -142,10 +144,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Object sample = part.in(host.process());
         Object other = part.in(protocol.make());
         for (Field field : Model.fields(part.type())) {
-            if (Modifier.isFinal(field.getModifiers())
-                    && !field.isSynthetic()
-                    && !isVariable(field)
-                    && !Loggers.isField(field)) {
+            if (model.isConstant(field) && !field.isSynthetic() && !isVariable(field) && !Loggers.isField(field)) {
                 Object one = Constants.value(field, sample);
                 Object two = Constants.value(field, other);
                 if (!Constants.areSame(one, two)
@@ -208,8 +207,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             Val value = heap.remove(field);
             if (value == null || Numbers.term(value) != Terms.apply(parameter)) {
                 throw new Unreadable("parameter " + field.getName()
-                        + " is not simply set from the constructor's argument; the constructor takes the parameters in"
-                        + " the order of the fields and stores them");
+                        + " is not simply set from the constructor's argument; store the argument unchanged, and"
+                        + " compute other fields from it");
             }
         });
         heap.forEach((key, value) -> {
@@ -240,9 +239,11 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     /** The process that was really made has the constants that its constructor computes from its parameters. */
     private void requireAsInSample(Field field, Object owner, Val computed) {
         Structure.Builder values = Structure.of(1);
-        model.parameterFields()
-                .forEach((parameter, function) -> values.set(
-                        function, new Value.Int(((Number) Constants.value(parameter, host.process())).longValue())));
+        model.parameters()
+                .forEach(it -> values.set(
+                        it,
+                        new Value.Int(
+                                Objects.requireNonNull(protocol.parameters().get(Vocabulary.fieldOf(it))))));
         Val actual = machine.constants.read(field, owner);
         Term term = Numbers.term(computed);
         boolean same = term != null && Numbers.term(actual) != null
@@ -423,6 +424,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         List<Coin> coins = Stream.concat(Stream.ofNullable(machine.target.commonCoin), machine.target.coins.stream())
                 .toList();
         branches.addAll(machine.target.branches());
+        values = model.constantFields().unchanged(model.variables(), p, values);
         values = handover.after(index, update.start().place(), p, values, defined);
         putOut.ifPresent(defined::addAll);
         Optional<List<Definedness>> waiting = enough.defined(index, round, process(p, view), p, received, operators);

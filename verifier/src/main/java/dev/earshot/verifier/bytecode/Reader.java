@@ -19,10 +19,13 @@ import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.iteration.LoopAndCollectionReader;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.bytecode.printing.PrintReader;
+import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.transition.CodePlace;
+import dev.earshot.verifier.logic.transition.ConstantFields;
 import dev.earshot.verifier.logic.transition.DeepStack;
+import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.logic.transition.Presence;
@@ -41,7 +44,7 @@ import java.util.stream.Stream;
  *
  * <p>The reading starts from live objects. A process is really constructed; its final fields, the variables that
  * lambdas captured, static fields and enum constants are constants. The fields that are state become functions of the
- * process, {@code @Parameter} fields become symbols under the constraints of the specification. A reference that may be
+ * process, parameters become symbols under the constraints of the specification. A reference that may be
  * null has a flag beside its value ({@code x.set}); each use creates an obligation that it is set.
  *
  * <p>Integers are mathematical; further obligations rule out overflow. Unreadable code is refused with its place; after
@@ -150,6 +153,23 @@ public final class Reader {
             Consumer<ClosingRule> rules,
             Optional<Consumer<OutputReading>> outputs,
             Set<String> told) {
+        return reading(protocol, purpose, setUp, rules, outputs, told, Optional.empty());
+    }
+
+    /**
+     * The first reading shows which fields are constant, and the next one uses their values. A round that was refused
+     * for want of them may turn out to write one, which is then given up.
+     *
+     * @param assumed empty in the first reading
+     */
+    private <P extends RoundProcess<?, ?>> Reading reading(
+            Protocol<P> protocol,
+            Purpose purpose,
+            Consumer<Machine> setUp,
+            Consumer<ClosingRule> rules,
+            Optional<Consumer<OutputReading>> outputs,
+            Set<String> told,
+            Optional<ConstantFields> assumed) {
         boolean isLate = purpose == Purpose.PROOF_WITH_LATE_MESSAGES;
         Refusals refusals = new Refusals(new SourceLines(roots), protocol.type());
         Optional<RoundSystem> read = Optional.empty();
@@ -162,9 +182,19 @@ public final class Reader {
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Machine machine = new Machine(new Model(protocol, host.process(), isLate), refusals, Meanings::of);
             machine.model.refusedFields().forEach(problem -> refuse(protocol, problem, refusals));
+            machine.model.assume(assumed.orElse(ConstantFields.NONE));
             setUp.accept(machine);
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
+            // the explorer asks which fields the code reads
+            ConstantFields constants = purpose == Purpose.EXPLORATION
+                    ? ConstantFields.NONE
+                    : assumed.isEmpty()
+                            ? constantFields(protocol, read.get()).where(machine.model::wasRead)
+                            : assumed.get().keptBy(read.get());
+            if (constants.size() != machine.model.constantFields().size()) {
+                return reading(protocol, purpose, setUp, rules, outputs, told, Optional.of(constants));
+            }
             closing = reader.closingRules();
             trace = machine.recorder.trace();
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))
@@ -192,6 +222,18 @@ public final class Reader {
         output.ifPresent(it -> outputs.orElseThrow().accept(it.map(restated)));
         return new Reading(
                 Optional.of(said), Optional.of(system), List.of(), notes, MentionedConstants.of(protocol), trace);
+    }
+
+    /** A {@code given} is evaluated on what {@code init} has really left, even after an overflow. */
+    private static ConstantFields constantFields(Protocol<?> protocol, RoundSystem system) {
+        ConstantFields all = ConstantFields.of(system);
+        if (all.size() == 0
+                || protocol.spec().given().isEmpty()
+                || system.initial().defined().stream().noneMatch(Definedness::isInRange)) {
+            return all;
+        }
+        Set<Function> exact = FieldsUnaffectedByInitOverflow.of(protocol, true);
+        return all.where(field -> exact.containsAll(field.functions()));
     }
 
     private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {

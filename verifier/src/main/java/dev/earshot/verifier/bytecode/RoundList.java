@@ -235,7 +235,7 @@ final class RoundList {
         Field field = machine.files.field(owner, instruction.name, instruction.desc);
         machine.roundsReadFields |= instruction.getOpcode() == Opcodes.GETFIELD && !field.isSynthetic();
         readsState |= instruction.getOpcode() == Opcodes.GETFIELD
-                && (!Modifier.isFinal(field.getModifiers()) || machine.model.isVariable(field));
+                && (!machine.model.isConstant(field) || machine.model.isVariable(field));
         if (!machine.model.parameters().isEmpty()
                 && instruction.getOpcode() == Opcodes.GETFIELD
                 && !field.getType().isPrimitive()

@@ -4,6 +4,7 @@ import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.transition.ConstantFields;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.StateVariable;
@@ -37,6 +38,7 @@ record ValidationCaseSettings(
         Aims aims,
         List<Tense> moments,
         List<List<Integer>> constrained,
+        List<StateVariable> constants,
         List<Sort> sorts,
         Map<Term, List<Function>> choices,
         int width) {
@@ -44,6 +46,7 @@ record ValidationCaseSettings(
     private static final List<Integer> WIDTHS = List.of(0, 40, 300, 2_000);
 
     static ValidationCaseSettings of(RoundSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
+        List<StateVariable> constants = ConstantFields.replacedIn(system);
         List<List<Integer>> constrained = new ArrayList<>();
         for (GuidedClaim fact : system.presence()) {
             Set<Function> mentioned = Rewriting.functions(fact.at().get(0).formula());
@@ -60,11 +63,12 @@ record ValidationCaseSettings(
                 .distinct()
                 .toList();
         return new ValidationCaseSettings(
-                system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
+                system, written, aims, moments, constrained, constants, sorts, new ConcurrentHashMap<>(), 0);
     }
 
     ValidationCaseSettings aimingAt(Aims other) {
-        return new ValidationCaseSettings(system, written, other, moments, constrained, sorts, choices, width);
+        return new ValidationCaseSettings(
+                system, written, other, moments, constrained, constants, sorts, choices, width);
     }
 
     /** Whether a state has functions of other things than one or two processes. */
@@ -88,8 +92,8 @@ record ValidationCaseSettings(
             return this;
         } catch (AssertionError difference) {
             for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {
-                ValidationCaseSettings wider =
-                        new ValidationCaseSettings(system, written, aims, moments, constrained, sorts, choices, more);
+                ValidationCaseSettings wider = new ValidationCaseSettings(
+                        system, written, aims, moments, constrained, constants, sorts, choices, more);
                 try {
                     if (comparison.test(wider)) {
                         return wider;

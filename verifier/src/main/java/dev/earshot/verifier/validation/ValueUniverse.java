@@ -240,9 +240,14 @@ final class ValueUniverse implements JavaValues.Filling {
         return object;
     }
 
-    /** Whether the invariants, each of which speaks of one process, hold of a process with these fields. */
+    /** Whether the invariants about null, each of which speaks of one process, hold of a process with these fields. */
     private boolean holdInvariants(@Nullable Object[] fields) {
         for (int fact = 0; fact < common.system().presence().size(); fact++) {
+            if (common.constrained().get(fact).stream()
+                    .allMatch(i -> common.constants()
+                            .contains(common.system().variables().get(i)))) {
+                continue;
+            }
             Structure.Builder alone = Structure.of(1);
             for (int i : common.constrained().get(fact)) {
                 Layout layout = common.system().variables().get(i).layout();

@@ -12,13 +12,16 @@ import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
+import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.EvaluationMeter;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
 import dev.earshot.verifier.logic.formula.walk.EvaluationCost;
 import dev.earshot.verifier.logic.transition.Arrival;
 import dev.earshot.verifier.logic.transition.Layout;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.logic.transition.StateVariable;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.ArrayList;
@@ -218,8 +221,32 @@ final class World {
             states.put(moment, states(moment));
         }
         coordinate();
+        common.constants().forEach(this::setConstant);
         if (given.isEmpty()) {
             states.values().stream().flatMap(Arrays::stream).forEach(universe::repair);
+        }
+    }
+
+    /** Gives the field, at every moment, the value that {@code init} is read to give it. */
+    private void setConstant(StateVariable field) {
+        Structure group = builder().build();
+        JavaValues.Values initial = (function, at) -> {
+            Layout.Update update = system.initial().updates().stream()
+                    .filter(it -> it.function().equals(function))
+                    .findFirst()
+                    .orElseThrow();
+            Map<Var, Value> arguments = new HashMap<>();
+            IntStream.range(0, at.size())
+                    .forEach(i -> arguments.put(update.arguments().get(i), at.get(i)));
+            return Evaluator.evaluate(update.value(), group, arguments);
+        };
+        for (Object[][] state : states.values()) {
+            for (int p = 0; p < n; p++) {
+                // several processes may have drawn one array
+                state[p] = state[p].clone();
+                state[p][system.variables().indexOf(field)] =
+                        JavaValues.read(field.layout(), initial, group, List.of(new Value.Process(p)), Tense.NOW, true);
+            }
         }
     }
 

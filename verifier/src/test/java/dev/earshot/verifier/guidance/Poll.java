@@ -38,6 +38,7 @@ final class Poll extends RoundProcess<Poll.Option, Integer> {
 
         @Override
         public void update(Mailbox<Option> in) {
+            seat = position();
             int size = in.size();
             hasWinner = 5 * in.countOf(Option.A) >= size
                     || 5 * in.countOf(Option.B) >= size

@@ -55,6 +55,7 @@ class ThrowingLineTest {
             public void update(Mailbox<Integer> in) {
                 if (one == 5) {
                     x = in.min();
+                    one = 0;
                 }
                 if (zero == 0) {
                     x = in.max();

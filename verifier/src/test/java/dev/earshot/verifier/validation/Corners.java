@@ -60,7 +60,7 @@ final class Corners extends RoundProcess<Long, Integer> {
     @Override
     protected void init(Long input) {
         wide = input;
-        mood = Mood.CALM;
+        mood = input > 0 ? Mood.CALM : Mood.WILD;
         friend = id();
         friends = PidSet.empty();
     }

@@ -15,7 +15,6 @@ public final class Suggestions {
             java.lang.Thread[.].*: threads; rounds run alone
             dev.earshot.specs.Pid[.].*: the name of a process; use index(), or compare with ==
             .*[.](hashCode|toString|getClass): a round depends on what values are equal or smaller, not on their text, hash or class; use equals or instanceof
-            dev.earshot.specs.PidSet.contains: a number in place of a process; use contains(Pid.of(index))
             dev.earshot.specs.PidSet.of.*: bits name processes, and a proof is for every n; use PidSet.of(p, q), or with in a loop
             dev.earshot.specs.PidSet[.].*: numbers in place of processes; use contains, size, or a loop over the set
             java.util.stream.*: not supported; write a loop, as in for (M m : in)

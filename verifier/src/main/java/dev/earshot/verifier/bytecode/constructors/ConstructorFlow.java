@@ -51,7 +51,8 @@ final class ConstructorFlow {
         this.files = files;
     }
 
-    static ConstructorFlow of(Constructor<?> constructor, ClassFiles files) {
+    /** @param parameters the names of its arguments, if they are known to be the parameters; else none */
+    static ConstructorFlow of(Constructor<?> constructor, List<String> parameters, ClassFiles files) {
         ConstructorFlow flow = new ConstructorFlow(constructor.getDeclaringClass(), files);
         String descriptor = Type.getConstructorDescriptor(constructor);
         List<FlowNode> words = new ArrayList<>(List.of(new FlowNode()));
@@ -61,6 +62,9 @@ final class ConstructorFlow {
         }
         flow.run(files.constructor(flow.type, descriptor), words, List.of());
         flow.fields.forEach(flow::nameIfParameter);
+        for (int i = 0; i < parameters.size(); i++) {
+            flow.parameters.put(new FlowNode.Argument(i), new FlowNode.Parameter(parameters.get(i)));
+        }
         return flow;
     }
 

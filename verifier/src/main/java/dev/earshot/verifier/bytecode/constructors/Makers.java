@@ -1,12 +1,11 @@
 package dev.earshot.verifier.bytecode.constructors;
 
-import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +42,7 @@ final class Makers {
 
     /** The constructor that takes the parameters, and nothing else. */
     Optional<Constructor<?>> standard() {
-        List<Class<?>> ints = Collections.nCopies(Protocol.parameterTexts(type).size(), int.class);
-        return Stream.of(type.getDeclaredConstructors())
-                .filter(it -> List.of(it.getParameterTypes()).equals(ints))
-                .findFirst();
+        return ClassParameters.of(type).constructor();
     }
 
     /** The constructors that do more than call another one of the class. Each object is the work of one of these. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.constructors;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.ProcessConstants.Constant;
 import dev.earshot.specs.lockstep.ProcessConstants.Kind;
@@ -10,6 +11,7 @@ import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.constructors.FlowNode.Source;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;
@@ -102,9 +104,15 @@ public final class SettableConstants {
         return flows.computeIfAbsent(
                 type,
                 any -> new Makers(type, files)
-                        .primary().stream()
-                                .map(it -> ConstructorFlow.of(it, files))
-                                .toList());
+                        .primary().stream().map(this::flow).toList());
+    }
+
+    private ConstructorFlow flow(Constructor<?> constructor) {
+        List<String> parameters =
+                List.copyOf(ProtocolStructure.arguments(protocol).keySet());
+        boolean takesThem = ClassParameters.of(protocol.type()).constructor().equals(Optional.of(constructor))
+                && parameters.size() == constructor.getParameterCount();
+        return ConstructorFlow.of(constructor, takesThem ? parameters : List.of(), files);
     }
 
     /** A proof for all parameters is not about the one value that the constant has in this process. */
@@ -118,7 +126,7 @@ public final class SettableConstants {
     private List<String> parametersOf(Constant constant) {
         Set<Source> sources = new Makers(protocol.type(), files)
                 .standard()
-                .map(standard -> sources(constant, ConstructorFlow.of(standard, files)))
+                .map(standard -> sources(constant, flow(standard)))
                 .orElse(Set.of());
         return protocol.parameters().keySet().stream()
                 .filter(name -> sources.contains(new FlowNode.Parameter(name)))

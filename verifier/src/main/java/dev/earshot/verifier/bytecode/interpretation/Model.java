@@ -1,10 +1,10 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.Parameter;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -21,6 +21,7 @@ import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.transition.ConstantFields;
 import dev.earshot.verifier.logic.transition.Datum;
 import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.Layout;
@@ -30,11 +31,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
@@ -48,7 +51,10 @@ public final class Model {
     /** By {@link SequencePartField#key}, as are the other maps of fields. */
     private final Map<Object, StateVariable> variables = new LinkedHashMap<>();
 
-    private final Map<Field, Function> parameters = new LinkedHashMap<>();
+    /** In the order in which the constructor takes them. */
+    private final List<Function> parameters = new ArrayList<>();
+    /** Those that a field holds, outside the state. */
+    private final Map<Field, Function> parameterFields = new LinkedHashMap<>();
     /** Final fields that the constructor computes from the parameters. */
     private final Map<Object, Val> derived = new HashMap<>();
     /** What must hold so that the constructor computes them without an overflow. */
@@ -64,6 +70,11 @@ public final class Model {
     private Val self;
 
     Constants constants;
+
+    /** The state fields whose values are read in their place. */
+    private ConstantFields constantFields = ConstantFields.NONE;
+    /** The fields that code has read since {@link #forgetReads}. */
+    private final Set<Object> keysRead = new HashSet<>();
 
     /** @param isLate whether altered messages stand for late ones */
     public Model(Protocol<?> protocol, RoundProcess<?, ?> sample, boolean isLate) {
@@ -85,9 +96,7 @@ public final class Model {
                 refused.put(SequencePartField.key(part, field), problem);
             }
         }
-        if (!protocol.parameters().isEmpty()) {
-            tellParameters(sample.getClass());
-        }
+        protocol.parameters().keySet().forEach(this::tellParameter);
         try {
             this.input = layouts.ofInput();
         } catch (Unreadable problem) {
@@ -99,18 +108,29 @@ public final class Model {
         input.ifPresent(ranges::tell);
     }
 
-    /** In the order in which the constructor takes them: those that are inherited first. */
-    private void tellParameters(Class<?> process) {
-        if (process != RoundProcess.class) {
-            tellParameters(process.getSuperclass());
-            for (Field field : process.getDeclaredFields()) {
-                if (field.isAnnotationPresent(Parameter.class)) {
-                    String name = field.getName();
-                    parameters.put(
-                            field, Vocabulary.parameter(name, !unused(name).equals(name)));
-                }
-            }
-        }
+    private void tellParameter(String name) {
+        Function parameter = Vocabulary.parameter(name, !unused(name).equals(name));
+        parameters.add(parameter);
+        ClassParameters.of(sample.getClass())
+                .field(name)
+                .filter(field -> !protocol.fields().fields().contains(field))
+                .ifPresent(field -> parameterFields.put(field, parameter));
+    }
+
+    public void assume(ConstantFields constant) {
+        constantFields = constant;
+    }
+
+    public ConstantFields constantFields() {
+        return constantFields;
+    }
+
+    public void forgetReads() {
+        keysRead.clear();
+    }
+
+    public boolean wasRead(StateVariable field) {
+        return keysRead.stream().map(variables::get).anyMatch(field::equals);
     }
 
     /** Why fields have no layout. They hold poison, so that the code can still be read for its other refusals. */
@@ -218,16 +238,23 @@ public final class Model {
         return variables.keySet().stream().map(SequencePartField::of).anyMatch(field::equals);
     }
 
+    /** Whether the field cannot change: it is final, or a field of the process that only constructors assign. */
+    public boolean isConstant(Field field) {
+        return Modifier.isFinal(field.getModifiers())
+                || (whole.all().anyMatch(part -> fields(part.type()).contains(field))
+                        && !protocol.fields().fields().contains(field));
+    }
+
     public List<StateVariable> variables() {
         return List.copyOf(variables.values());
     }
 
     public List<Function> parameters() {
-        return List.copyOf(parameters.values());
+        return List.copyOf(parameters);
     }
 
     public Map<Field, Function> parameterFields() {
-        return parameters;
+        return parameterFields;
     }
 
     /** How inputs are kept; absent if the input type says nothing. */
@@ -282,8 +309,8 @@ public final class Model {
         Map<Object, Val> heap = new LinkedHashMap<>();
         variables.forEach((field, variable) -> heap.put(
                 field,
-                new Val.Data(
-                        variable.layout().read(process.pid(), process.view().moment()))));
+                new Val.Data(constantFields.read(
+                        variable, process.pid(), process.view().moment()))));
         return heap;
     }
 
@@ -307,6 +334,7 @@ public final class Model {
         if (refused.containsKey(key)) {
             return new Val.Poison(field.getType() == double.class ? 2 : 1);
         }
+        keysRead.add(key);
         if (heap.containsKey(key)) {
             return heap.get(key);
         }
@@ -324,13 +352,13 @@ public final class Model {
                         field.getName());
             }
             return new Val.Data(
-                    variable.layout().read(process.pid(), process.view().moment()));
+                    constantFields.read(variable, process.pid(), process.view().moment()));
         }
-        Function parameter = parameters.get(key);
+        Function parameter = parameterFields.get(key);
         if (parameter != null) {
             return Val.integer(Terms.apply(parameter));
         }
-        if (!Modifier.isFinal(field.getModifiers())) {
+        if (!isConstant(field)) {
             throw new Unreadable(
                     "field " + field.getName() + " of "
                             + field.getDeclaringClass().getName() + " is not part of the state",

@@ -12,6 +12,7 @@ import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
@@ -19,10 +20,13 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what a loop goes through, and reads it as a fold over that. A loop of constant length is unrolled. */
@@ -180,7 +184,26 @@ final class LoopReader {
                 .or(() -> IndexedPrefix.of(
                                 context, index, from, path -> loop.iterate(indexed, path, test -> Literal.TRUE))
                         .filter(any -> !canBeUnrolled())
-                        .map(prefix -> prefix.between(context, from, to)));
+                        .map(prefix -> prefix.between(context, from, to)))
+                .or(() -> upToParameter(from, to));
+    }
+
+    /** A bound that the parameters give is read as a test inside a loop up to n. Adds the obligation that n is no less. */
+    private Optional<List<ElementComprehension>> upToParameter(Term from, Term to) {
+        Set<Function> used = new HashSet<>(Rewriting.functions(to));
+        used.remove(Function.N);
+        if (used.isEmpty()
+                || !machine.model.parameters().containsAll(used)
+                || !IntervalComprehensions.isNatural(from)
+                || canBeUnrolled()) {
+            return Optional.empty();
+        }
+        context.noteModelled(
+                Terms.implies(Terms.lt(from, to), Terms.le(to, Terms.n())), "the loop's bound is at most n");
+        return IntervalComprehensions.of(from, Terms.n())
+                .map(runs -> runs.stream()
+                        .map(run -> run.where(Terms.lt(Objects.requireNonNull(Numbers.asInt(run.element())), to)))
+                        .toList());
     }
 
     /** A loop that ends after a few iterations whatever its bound needs no obligation on that bound. */

@@ -16,8 +16,8 @@ final class LibraryMethodTable {
             Mailbox: countOf min max maxBy smallest smallestMostOften: compares
             Mailbox: commonCoin: open
             Pid: of index
-            PidSet: of empty all contains(Pid) size isEmpty with without and or minus isSubsetOf meets equals stream
-            PidSet: contains ofBits ofWords bits bound: unread
+            PidSet: of empty all contains size isEmpty with without and or minus isSubsetOf meets equals stream
+            PidSet: ofBits ofWords bits bound: unread
             Pid PidSet: hashCode toString: unread
             PidMap: of get with where values
             Global: n phase round at alive forAll exists none count those existsValue distinct: open
@@ -29,6 +29,8 @@ final class LibraryMethodTable {
             Integer Long: min max sum signum compare: values
             Boolean: booleanValue compare logicalAnd logicalOr logicalXor: values
             Math: abs min max floorDiv floorMod toIntExact floor ceil round: values
+            Math: addExact(int,int) subtractExact(int,int) multiplyExact(int,int): values
+            Math: incrementExact(int) decrementExact(int) negateExact(int) absExact(int): values
             String: length isEmpty equals compareTo hashCode: values
             OptionalInt OptionalLong: empty of isPresent isEmpty getAsInt getAsLong orElse orElseThrow equals: values
             OptionalInt OptionalLong: orElseGet ifPresent ifPresentOrElse stream

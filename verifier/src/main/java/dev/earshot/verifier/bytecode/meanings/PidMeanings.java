@@ -42,12 +42,18 @@ final class PidMeanings {
             return set(element, Terms.or(any));
         });
         table.add(set, "all(int)", call -> {
-            if (call.term(0, Sort.INT) != Terms.n()) {
-                throw new Unreadable("PidSet.all(k) is supported only with k = n()", "all");
+            Var element = Var.fresh("e", Sort.PID);
+            Term size = call.term(0, Sort.INT);
+            if (size.equals(Terms.n())) {
+                return set(element, Literal.TRUE);
             }
-            return set(Var.fresh("e", Sort.PID), Literal.TRUE);
+            call.requireModelled(
+                    Terms.and(Terms.le(Terms.integer(0), size), Terms.le(size, Terms.n())),
+                    "the argument of PidSet.all is between 0 and n");
+            return set(element, Terms.lt(Terms.apply(Function.POSITION, element), size));
         });
         table.add(set, "contains(Pid)", call -> Val.bool(contains(members(call, 0), call.term(1, Sort.PID))));
+        table.add(set, "contains(int)", PidMeanings::containsIndex);
         table.add(set, "size()", each((call, e, has) -> Val.integer(Terms.count(e, has))));
         table.add(set, "isEmpty()", each((call, e, has) -> Val.bool(Terms.forAll(e, Terms.not(has)))));
         table.add(set, "with(Pid)", each((call, e, has) -> set(e, Terms.or(has, Terms.eq(e, call.term(1, Sort.PID))))));
@@ -88,6 +94,18 @@ final class PidMeanings {
             call.requireModelled(Terms.lt(index, Terms.n()), "the index of Pid.of is below n");
         }
         return Val.of(Terms.apply(Function.IN_TURN, index), Pid.class);
+    }
+
+    /** No set has an index that is not that of a process. */
+    private static Val containsIndex(Call call) {
+        Term index = call.term(1, Sort.INT);
+        if (index instanceof Apply position && position.is(Function.POSITION)) {
+            return Val.bool(contains(members(call, 0), position.argument(0)));
+        }
+        Term exists = index.equals(Terms.integer(0))
+                ? Literal.TRUE
+                : Terms.and(Terms.le(Terms.integer(0), index), Terms.lt(index, Terms.n()));
+        return Val.bool(Terms.and(exists, contains(members(call, 0), Terms.apply(Function.IN_TURN, index))));
     }
 
     private static Datum.Members members(Call call, int index) {

@@ -3,7 +3,7 @@ package dev.earshot.verifier.bytecode.meanings;
 import dev.earshot.specs.SequenceDriver;
 import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.engine.parts.SequenceSide;
-import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Model;
@@ -46,7 +46,8 @@ final class SequencePartConstruction {
             model.asInSample(part, call.heap());
             return;
         }
-        String canonical = "(" + "I".repeat(Protocol.parameterTexts(part.type()).size()) + ")V";
+        String canonical =
+                "(" + "I".repeat(ClassParameters.of(part.type()).described().size()) + ")V";
         if (!(made instanceof Val.Live live
                 && live.object() instanceof Unbuilt it
                 && it.type().equals(part.type())

@@ -181,6 +181,34 @@ public final class ScalarMethodModel {
         return LongStream.of(orElse(option, 0)).filter(value -> option.isPresent());
     }
 
+    static int addExact(int a, int b) {
+        return toIntExact((long) a + b);
+    }
+
+    static int subtractExact(int a, int b) {
+        return toIntExact((long) a - b);
+    }
+
+    static int multiplyExact(int a, int b) {
+        return toIntExact((long) a * b);
+    }
+
+    static int incrementExact(int a) {
+        return addExact(a, 1);
+    }
+
+    static int decrementExact(int a) {
+        return subtractExact(a, 1);
+    }
+
+    static int negateExact(int a) {
+        return subtractExact(0, a);
+    }
+
+    static int absExact(int a) {
+        return a < 0 ? negateExact(a) : a;
+    }
+
     static int toIntExact(long a) {
         if (a < Integer.MIN_VALUE || a > Integer.MAX_VALUE) {
             throw new ArithmeticException();

@@ -63,7 +63,7 @@ public final class AssignmentLocator {
             Protocol<P> original, Schedule schedule, Pid process, int field) throws ReflectiveOperationException {
         ClassCopies loader = new ClassCopies(original.type(), Map.of(), (file, bytes) -> probed(bytes));
         ObjectCopies copies = new ObjectCopies(original.type().getClassLoader(), loader);
-        Protocol<P> copy = Protocol.of(() -> (P) copies.copy(original.make()), spec -> {});
+        Protocol<P> copy = Protocol.of(original.makerOfCopies(it -> (P) copies.copy(it)), spec -> {});
         Schedule copied = (Schedule) copies.copy(schedule);
         int last = copied.rounds().size() - 1;
         Lockstep<P> run = copied.start(copy);

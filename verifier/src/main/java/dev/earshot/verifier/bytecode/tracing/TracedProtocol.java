@@ -39,7 +39,7 @@ public final class TracedProtocol<P extends RoundProcess<?, ?>> {
                 originals, new ClassCopies(original.type(), Map.of(), (file, bytes) -> probes.added(bytes)));
         Spec<P> claims = (Spec<P>) copies.copy(original.spec());
         Specification<P> same = spec -> spec.include(claims, name -> true);
-        this.protocol = Protocol.of(() -> (P) copies.copy(original.make()), same);
+        this.protocol = Protocol.of(original.makerOfCopies(it -> (P) copies.copy(it)), same);
         this.listener = copies.of(top).getDeclaredField(FieldProbes.LISTENER);
         listener.setAccessible(true);
     }

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.infer.clauses;
 
-import dev.earshot.specs.Parameter;
 import dev.earshot.specs.engine.loading.ClassCopies;
+import dev.earshot.specs.lockstep.ClassParameters;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -49,10 +49,7 @@ public final class JavaAccess {
 
     /** Reads the parameter of the process {@code p}, unless it is one of a part of a sequence. */
     public Optional<FieldRead> parameter(String name) {
-        return fields(algorithm, name)
-                .filter(field -> field.isAnnotationPresent(Parameter.class))
-                .findFirst()
-                .map(field -> read("p", algorithm, field));
+        return ClassParameters.of(algorithm).field(name).map(field -> read("p", algorithm, field));
     }
 
     /** Whether the author has given a field of the process this name. */

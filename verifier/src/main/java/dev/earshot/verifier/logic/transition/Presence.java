@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Finds out when references are not null, and simplifies a system by that.
@@ -228,7 +229,10 @@ public final class Presence {
                 simplified.constraints(),
                 simplified.initial(),
                 simplified.rounds(),
-                FoundNames.apart(invariants, FoundNames.taken(system)),
+                Stream.concat(
+                                system.presence().stream(),
+                                FoundNames.apart(invariants, FoundNames.taken(system)).stream())
+                        .toList(),
                 simplified.assumptions(),
                 simplified.enforced(),
                 simplified.claims(),

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Brings terms that follow the jumps of bytecode into the form in which people write them: it moves negations inside
- * disjunctions, and merges choices that repeat a value.
+ * disjunctions, merges choices that repeat a value, and writes tests of positions as {@linkplain PositionIntervals intervals}.
  */
 final class Tidy {
     private Tidy() {}
@@ -38,6 +38,10 @@ final class Tidy {
     private static Term rule(Term term) {
         if (!(term instanceof Apply apply)) {
             return term;
+        }
+        Term intervals = PositionIntervals.normalised(apply);
+        if (!intervals.equals(term)) {
+            return intervals;
         }
         if (apply.is(Operator.NOT) && apply.argument(0) instanceof Apply inner && inner.is(Operator.OR)) {
             return Terms.and(inner.arguments().stream().map(Tidy::negated).toList());

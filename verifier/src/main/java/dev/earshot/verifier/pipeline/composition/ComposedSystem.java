@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline.composition;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.parts.SequenceSide;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.Report;
@@ -44,7 +45,8 @@ public record ComposedSystem(RoundSystem system, List<String> notes) {
                 && ProtocolStructure.whole(protocol)
                         .all()
                         .skip(1)
-                        .anyMatch(part -> !Protocol.parameterTexts(part.type()).isEmpty())) {
+                        .anyMatch(part ->
+                                !ClassParameters.of(part.type()).described().isEmpty())) {
             notes.add(
                     "the verdicts cover only parameters that keep those of each part between -2^24 and 2^24; engines refuse others");
         }

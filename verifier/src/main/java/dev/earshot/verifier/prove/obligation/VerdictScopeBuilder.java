@@ -1,7 +1,7 @@
 package dev.earshot.verifier.prove.obligation;
 
-import dev.earshot.specs.Parameter;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.constructors.SettableConstants;
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Sequent;
@@ -13,7 +13,6 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.verdict.Premise;
 import dev.earshot.verifier.verdict.Premise.Kind;
 import dev.earshot.verifier.verdict.VerdictScope;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -138,27 +137,11 @@ public final class VerdictScopeBuilder {
             all.add(new Premise(given.contains(each) ? Kind.GIVEN : Kind.CONSTRAINT, each.name()));
         }
         if (system.parameters().isEmpty()) {
-            all.addAll(fixedParameters(protocol.type(), protocol.make()));
+            ProtocolStructure.arguments(protocol)
+                    .forEach((name, value) -> all.add(new Premise(Kind.FIXED_PARAMETER, name + " = " + value)));
         }
         constants.forEach(constant -> all.add(new Premise(Kind.CONSTANT, constant)));
         return all;
-    }
-
-    /** The parameters that were read as constants, with their values. */
-    private static List<Premise> fixedParameters(Class<?> type, Object process) {
-        Class<?> parent = type.getSuperclass();
-        List<Premise> fixed = parent == null ? new ArrayList<>() : fixedParameters(parent, process);
-        for (Field field : type.getDeclaredFields()) {
-            if (field.isAnnotationPresent(Parameter.class)) {
-                try {
-                    field.setAccessible(true);
-                    fixed.add(new Premise(Kind.FIXED_PARAMETER, field.getName() + " = " + field.get(process)));
-                } catch (IllegalAccessException e) {
-                    throw new LinkageError("an accessible field is not accessible: " + field, e);
-                }
-            }
-        }
-        return fixed;
     }
 
     /** Formulas are simplified by the order of values as they are built, so the declarations are asked, not the terms. */

@@ -108,7 +108,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         if (parameters == 0) {
             throw new ProtocolException(
                     protocol.name()
-                            + " has no parameters to derive a condition on; make its thresholds final int fields marked @Parameter");
+                            + " has no parameters to derive a condition on; make its thresholds int arguments of its constructor");
         }
         if (parameters > ConditionForm.MOST_PARAMETERS) {
             throw new ProtocolException(

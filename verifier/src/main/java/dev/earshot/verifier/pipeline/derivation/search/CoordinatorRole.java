@@ -2,10 +2,14 @@ package dev.earshot.verifier.pipeline.derivation.search;
 
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
+import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.lang.reflect.Method;
@@ -13,7 +17,9 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +30,25 @@ import java.util.stream.Stream;
  */
 record CoordinatorRole(String java, Function<RoundProcess<?, ?>, Pid> of) {
     /**
-     * That of a {@link CoordinatedProcess}. Otherwise the only method that gives a process, or the one whose turn it is if
-     * the code asks for that.
+     * None, unless the rounds tell one process from another. Then it is that of a {@link CoordinatedProcess}, or the only
+     * method that gives a process, or the one whose turn it is if the rounds ask for that.
+     *
+     * @param smallest the algorithm for a group of n, in which the role must name a process from the start. A leader that is
+     *     elected later does not.
      */
-    static Optional<CoordinatorRole> of(Class<?> type, RoundSystem system) {
+    static Optional<CoordinatorRole> of(RoundSystem system, Protocol<?> smallest, int n) {
+        var used = system.rounds().stream()
+                .flatMap(round -> Stream.concat(
+                        Stream.of(round.formula(), round.sends()),
+                        round.operators().stream().flatMap(it -> Stream.of(it.member(), it.key()))))
+                .flatMap(term -> Rewriting.functions(term).stream())
+                .collect(Collectors.toSet());
+        boolean rotates = used.contains(Vocabulary.COORDINATOR);
+        boolean namesProcess = used.stream().anyMatch(it -> it.result() == Sort.PID || it.role() == Role.RING);
+        return declared(smallest.type(), rotates).filter(it -> namesProcess && it.existsIn(smallest, n, rotates));
+    }
+
+    private static Optional<CoordinatorRole> declared(Class<?> type, boolean rotates) {
         if (CoordinatedProcess.class.isAssignableFrom(type)) {
             return Optional.of(new CoordinatorRole("p.coord()", p -> ((CoordinatedProcess<?, ?>) p).coord()));
         }
@@ -43,8 +64,7 @@ record CoordinatorRole(String java, Function<RoundProcess<?, ?>, Pid> of) {
             method.setAccessible(true);
             return Optional.of(new CoordinatorRole("p." + method.getName() + "()", p -> called(method, p)));
         }
-        return system.rounds().stream()
-                        .anyMatch(round -> Rewriting.functions(round.formula()).contains(Vocabulary.COORDINATOR))
+        return rotates
                 ? Optional.of(new CoordinatorRole("p.rotating(p.phase())", p -> p.rotating(p.phase())))
                 : Optional.empty();
     }
@@ -58,12 +78,17 @@ record CoordinatorRole(String java, Function<RoundProcess<?, ?>, Pid> of) {
         }
     }
 
-    /** Whether it names a process from the start. A leader that is elected later does not. */
-    boolean existsIn(Protocol<?> protocol, int n) {
+    /** @param rotates whether the rounds call {@code rotating}; otherwise no run says whose turn it is */
+    private boolean existsIn(Protocol<?> protocol, int n, boolean rotates) {
+        AtomicBoolean isAsked = new AtomicBoolean();
+        Coordinators watched = number -> {
+            isAsked.set(true);
+            return Coordinators.rotating(n).of(number);
+        };
         try {
-            return Lockstep.start(protocol, protocol.someInputs(n)).now().processes().stream()
-                    .map(of)
-                    .allMatch(Objects::nonNull);
+            Lockstep<?> run = Lockstep.start(protocol, protocol.someInputs(n), watched, RecordedCoins.seeded(0));
+            isAsked.set(false);
+            return run.now().processes().stream().map(of).allMatch(Objects::nonNull) && (rotates || !isAsked.get());
         } catch (RuntimeException e) {
             return false;
         }

@@ -67,11 +67,10 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
                 .forEach(n -> instances
                         .apply(n)
                         .forEach(instance -> bySize.put(new GroupSize(n, instance.parameters()), instance)));
-        Optional<CoordinatorRole> role = CoordinatorRole.of(protocol.type(), system)
-                .filter(it -> bySize.entrySet().stream()
-                        .limit(1)
-                        .allMatch(first ->
-                                it.existsIn(first.getValue(), first.getKey().n())));
+        Optional<CoordinatorRole> role = bySize.entrySet().stream()
+                .findFirst()
+                .flatMap(first -> CoordinatorRole.of(
+                        system, first.getValue(), first.getKey().n()));
         List<GroupSize> sizes = List.copyOf(bySize.keySet());
         this.perPhase = protocol.roundOrder().perPhase();
         this.order = new ConditionOrder(CountThreshold.ofGuards(system), sizes, role.isPresent());
