@@ -64,6 +64,8 @@ public final class Spec<P> {
     Enforced<P> enforced;
     /** Null unless the author has allowed or forbidden telling. */
     TellingStatement telling;
+
+    private boolean outputsChange;
     /** Null unless the author has stated {@link #decidesByMajority}. */
     private MajorityClaim majority;
 
@@ -322,6 +324,33 @@ public final class Spec<P> {
     }
 
     /**
+     * Says that a process may change or withdraw its output, as the holder of a lock does. The claims are then about the
+     * present outputs and not about results, which are first outputs, and each verdict says so. Nobody is told a result,
+     * and {@link Consensus#agreement()} cannot be claimed.
+     *
+     * <pre>{@code
+     * spec.property("one holder", g -> g.count(p -> p.output().isPresent()) <= 1);
+     * spec.allowChangingOutputs();
+     * }</pre>
+     *
+     * @since 0.11.0
+     */
+    public void allowChangingOutputs() {
+        log.record(null);
+        outputsChange = true;
+    }
+
+    /**
+     * Whether {@link #allowChangingOutputs} is stated.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean allowsChangingOutputs() {
+        return outputsChange;
+    }
+
+    /**
      * Says that the claims in a class, and in the classes within it, are not meant to be checked. Every method that takes
      * the algorithm's {@code Spec} must state something or be left out; otherwise whatever checks claims refuses the
      * algorithm. What has been stated stays stated, and reports list what is left out.
@@ -422,7 +451,7 @@ public final class Spec<P> {
     /**
      * Copies the constraints, assumptions, claims and terminations of another specification whose names pass the
      * filter, with their guidance. Each keeps the line where it was stated first. What it states on telling is copied too,
-     * unless this specification has a statement of its own.
+     * unless this specification has a statement of its own, and so is {@link #allowChangingOutputs}.
      *
      * @throws ProtocolException if a name is in use here, or both specifications enforce something
      */
@@ -453,6 +482,7 @@ public final class Spec<P> {
                     other.telling.isAllowed(),
                     other.telling.excepted().stream().filter(wanted).toList());
         }
+        outputsChange |= other.outputsChange;
         log.include(other.log, names::contains);
         other.unawaited.stream().filter(wanted).forEach(unawaited::add);
         other.lemmas.stream().filter(wanted).forEach(lemmas::add);

@@ -2,6 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Results are told only if all of this holds:
  *
  * <ol>
- *   <li>The author has not forbidden it.
+ *   <li>The author has neither forbidden it, nor allowed outputs to change.
  *   <li>Outputs are claimed to agree, and to be irrevocable.
  *   <li>No message is altered. A liar could forge a result, and a told process leaves those who need its messages.
  *   <li>The author has allowed it. Or else the result is the decision of a {@link DecidingProcess}, and
@@ -73,9 +74,19 @@ public final class Telling<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.shipped = shipped;
         this.spec = protocol.spec();
-        this.isStated = spec.telling().isPresent();
+        refuseAgreementOnChangingOutputs();
+        this.isStated = spec.telling().isPresent() || spec.allowsChangingOutputs();
         boolean isMeant = isStated ? !isForbidden() : !hasOwnOutput();
         this.isPossible = isMeant && spec.agreesOnOutput() && !isAmongLiars();
+    }
+
+    /** {@code allowTelling} claims agreement too. */
+    private void refuseAgreementOnChangingOutputs() {
+        if (spec.allowsChangingOutputs() && !spec.agreements().isEmpty()) {
+            throw new ProtocolException(protocol.name() + " states allowChangingOutputs(), and claims \""
+                    + spec.agreements().get(0) + "\", which says that all results are equal; remove one of the two."
+                    + " Of present outputs, claim g -> g.distinct(p -> p.output()) <= 1");
+        }
     }
 
     /** Whether results are told. The first call may run the probe. */
@@ -139,7 +150,8 @@ public final class Telling<P extends RoundProcess<?, ?>> {
 
     /** Whether the author has forbidden telling. */
     public boolean isForbidden() {
-        return spec.telling().filter(it -> !it.isAllowed()).isPresent();
+        return spec.allowsChangingOutputs()
+                || spec.telling().filter(it -> !it.isAllowed()).isPresent();
     }
 
     /** Whether liars rule telling out, whatever the author has stated. */

@@ -36,7 +36,13 @@ public record Premise(Kind kind, String text) {
          *
          * @since 0.7.0
          */
-        CONSTANT;
+        CONSTANT,
+        /**
+         * What the claim is about, to the present outputs in place of the results, by {@code allowChangingOutputs}.
+         *
+         * @since 0.11.0
+         */
+        CHANGING_OUTPUTS;
 
         /** The name for programs, as in {@code good_round}. */
         public String id() {

@@ -41,11 +41,12 @@ public record VerdictScope(List<Premise> premises) {
                 premises.stream().filter(premise -> !stated.contains(premise)).toList());
     }
 
-    /** What restricts n, parameters, inputs and constants: the names that follow {@code for all n with:} in a verdict. */
+    /** What restricts n, parameters, inputs, constants and outputs: the names that follow {@code for all n with:} in a verdict. */
     public List<String> constraints() {
         List<String> names = new ArrayList<>(of(Kind.CONSTRAINT));
         names.addAll(of(Kind.GIVEN));
         names.addAll(of(Kind.CONSTANT));
+        names.addAll(of(Kind.CHANGING_OUTPUTS));
         return List.copyOf(names);
     }
 
@@ -55,7 +56,7 @@ public record VerdictScope(List<Premise> premises) {
         for (Kind kind : Kind.values()) {
             clauses.addAll(
                     switch (kind) {
-                        case CONSTRAINT, GIVEN, GOOD_ROUND, START, CONSTANT -> List.of();
+                        case CONSTRAINT, GIVEN, GOOD_ROUND, START, CONSTANT, CHANGING_OUTPUTS -> List.of();
                         case ASSUMPTION -> heardOf();
                         case ENFORCED ->
                             of(kind).stream()

@@ -82,6 +82,9 @@ public final class LiftedSpec<P extends RoundProcess<?, ?>> {
             own.telling()
                     .filter(it -> !it.isAllowed())
                     .ifPresent(it -> stated.spec().forbidTelling());
+            if (own.allowsChangingOutputs()) {
+                stated.spec().allowChangingOutputs();
+            }
         }
         guides();
     }

@@ -19,6 +19,7 @@ import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.results.OutputChangeSearch;
 import dev.earshot.verifier.prove.obligation.results.ToldRunSearch;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import java.util.Collection;
@@ -125,6 +126,16 @@ public record ProvedClaims(List<String> names, Extent extent) {
         AllowedGroups<P> groups = AllowedGroups.of(problem, services);
         return new ToldRunSearch<>(
                 n -> groups.varied(n).stream().findFirst().map(this::alone),
+                services.options().validationSeed(),
+                services.scheduler()::isCancelled);
+    }
+
+    /** A run in which an output changes, in words, if one is found. */
+    public <P extends RoundProcess<?, ?>> Optional<String> outputChange(
+            ProofProblem<P> problem, VerificationServices services) {
+        AllowedGroups<P> groups = AllowedGroups.of(problem, services);
+        return OutputChangeSearch.find(
+                n -> groups.varied(n).stream().findFirst(),
                 services.options().validationSeed(),
                 services.scheduler()::isCancelled);
     }

@@ -136,7 +136,9 @@ public final class ResultPremises {
         if (!ofTelling.isEmpty() && mustHoldIfTold(claim)) {
             missing.addAll(ofTelling);
         }
-        if (!irrevocability.isEmpty() && comparesOutputs(protocol, onOutputs, claim)) {
+        if (!irrevocability.isEmpty()
+                && !protocol.spec().allowsChangingOutputs()
+                && comparesOutputs(protocol, onOutputs, claim)) {
             missing.addAll(irrevocability);
         }
         return List.copyOf(missing);

@@ -44,7 +44,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>Where results are told, a claim stays proved only if it is proved of told results too, or the author has excepted
  * it. The same goes for a claim that is proved given others.
  *
- * <p>A claim that compares outputs stays proved only if outputs are proved not to change, whether or not that is stated.
+ * <p>A claim that compares outputs stays proved only if outputs are proved not to change, whether or not that is stated,
+ * or if the author has said that they may.
  */
 @NullMarked
 final class ResultVerdicts {
@@ -104,6 +105,7 @@ final class ResultVerdicts {
     private ProvisionalVerdicts ofFirstOutputs(ProvisionalVerdicts derived) {
         // ResultPremises has made the claims rest on an irrevocability that is stated
         if (problem.protocol().spec().agreesOnOutput()
+                || problem.protocol().spec().allowsChangingOutputs()
                 || onOutputs
                         .filter(it -> it.implyIrrevocability(proved::contains))
                         .isPresent()) {
@@ -116,20 +118,32 @@ final class ResultVerdicts {
                 || proofs.filter(ResultProofs::provesIrrevocability).isPresent()) {
             return derived;
         }
+        Optional<String> change = lockstep.proved().outputChange(problem, services);
         Verdict unknown = new Verdict.Unknown(
-                "it is proved of the outputs in each round, but not of results: a result is a first output, and it is not"
-                        + " proved that outputs never change",
+                "it is proved of the outputs in each round, but not of results: a result is a first output, and "
+                        + change.map(run -> "outputs change: " + run)
+                                .orElse("it is not proved that outputs never change"),
                 Optional.empty(),
                 "",
-                "state spec.step(\"irrevocability\", Consensus.irrevocability()), to get a run in which an output"
-                        + " changes, or the case that its proof lacks");
+                change.isPresent()
+                        ? allowingChanges()
+                        : "state spec.step(\"irrevocability\", Consensus.irrevocability()), to get a run in which an"
+                                + " output changes, or the case that its proof lacks");
         List<ClaimReport> claims = derived.claims().stream()
                 .map(claim -> comparing.contains(claim.name()) ? ResultPremises.with(claim, unknown) : claim)
                 .toList();
         List<GuidedClaim> open = Stream.concat(
-                        derived.openIfTold().stream(), proofs.flatMap(ResultProofs::irrevocability).stream())
+                        derived.openIfTold().stream(),
+                        proofs.filter(any -> change.isEmpty()).flatMap(ResultProofs::irrevocability).stream())
                 .toList();
         return derived.with(claims).withToldResults(derived.provedIfTold(), open);
+    }
+
+    private String allowingChanges() {
+        return problem.protocol().spec().agreements().isEmpty()
+                ? "if the claims are about the present outputs, as those of a lock are, state"
+                        + " spec.allowChangingOutputs(); otherwise let a process keep its first output"
+                : "let a process keep its first output, since Consensus.agreement() is about results";
     }
 
     private ProvisionalVerdicts ofToldResults() {

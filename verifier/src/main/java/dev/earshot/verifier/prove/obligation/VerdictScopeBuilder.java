@@ -141,6 +141,9 @@ public final class VerdictScopeBuilder {
                     .forEach((name, value) -> all.add(new Premise(Kind.FIXED_PARAMETER, name + " = " + value)));
         }
         constants.forEach(constant -> all.add(new Premise(Kind.CONSTANT, constant)));
+        if (protocol.spec().allowsChangingOutputs()) {
+            all.add(new Premise(Kind.CHANGING_OUTPUTS, "outputs that may change"));
+        }
         return all;
     }
 

@@ -661,8 +661,8 @@ class ResultVerdictsTest {
             assertThat(verdict(report, "agreement"))
                     .isInstanceOfSatisfying(
                             Verdict.Unknown.class,
-                            unknown ->
-                                    assertThat(unknown.why()).endsWith("it is not proved that outputs never change"));
+                            unknown -> assertThat(unknown.why())
+                                    .contains("outputs change: with the inputs ", " can change the output of p"));
         }
     }
 
