@@ -49,7 +49,10 @@ class TerminationAnswersTest {
 
     @Test
     void an_opening_round_does_not_hide_that_a_tie_blocks() throws IOException {
-        assertThat(verify("AlignedTie").out()).contains("AlignedTie.all decide: the algorithm blocks\n  for n=2, ");
+        assertThat(verify("AlignedTie").out())
+                .contains(
+                        "AlignedTie.all decide: the algorithm blocks\n  for n=2, ",
+                        " is REFUTED: for n=2, the algorithm blocks");
     }
 
     @Test

@@ -25,11 +25,14 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.search.LassoCheck;
+import dev.earshot.verifier.pipeline.derivation.search.FoundRounds;
+import dev.earshot.verifier.prove.cache.LastFindings;
 import dev.earshot.verifier.report.ClosingSentence;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -226,6 +229,35 @@ class DerivedRoundsTest {
         });
         assertThat(verified(Unclaimed.class, store).details().terminations())
                 .isEqualTo(report.details().terminations());
+    }
+
+    @Test
+    void the_last_good_rounds_are_taken_only_if_they_suffice_and_are_the_fewest() {
+        LastFindings findings = new LastFindings();
+        Verifier watching = new Verifier(ToyBudget.options(), Progress.none(), Reader.create(), ProofStore.inMemory())
+                .inferring(true)
+                .deriving()
+                .startingFrom(findings);
+        String subject = Unclaimed.class.getName() + "." + TerminationDiagnosis.UNCLAIMED;
+        String fresh = derivedJava(watching);
+        FoundRounds found = findings.of(FoundRounds.class, subject).orElseThrow();
+
+        for (int count = 1; count <= 3; count++) {
+            findings.keep(
+                    subject,
+                    new FoundRounds(
+                            Collections.nCopies(count, found.stable()),
+                            found.thresholds(),
+                            found.stable(),
+                            found.met()));
+
+            assertThat(derivedJava(watching)).isEqualTo(fresh);
+        }
+    }
+
+    private static String derivedJava(Verifier verifier) {
+        Report report = verifier.verify(Protocol.of(Unclaimed.class, Map.of()));
+        return report.details().terminations().derived().get(0).java();
     }
 
     @Test

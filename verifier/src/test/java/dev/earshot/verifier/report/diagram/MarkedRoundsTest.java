@@ -89,6 +89,16 @@ class MarkedRoundsTest {
     }
 
     @Test
+    void a_round_in_which_nobody_sends_says_so_once() {
+        Schedule quiet = new Schedule(
+                Speaker.class.getName(), Map.of(), List.of(false, false), List.of(), List.of(), List.of(ALL, ALL));
+
+        assertThat(RunTable.of(Trace.execute(PROTOCOL, quiet)).split("2 Say", -1)[1])
+                .containsOnlyOnce("nobody sends")
+                .doesNotContain("silent");
+    }
+
+    @Test
     void a_narrow_table_announces_a_loop() {
         assertThat(RunTable.of(lasso(), 34)).contains("""
                   -- round 4 can repeat forever without reaching the goal --
