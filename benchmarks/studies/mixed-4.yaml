@@ -8,3 +8,4 @@ timeout: 25ms
 instances: 1000
 repetitions: 300
 rules: 0.8
+warm-up: none

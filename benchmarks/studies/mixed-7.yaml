@@ -7,3 +7,4 @@ timeout: [20ms, 40ms]
 instances: 500
 repetitions: 200
 rules: 0.8
+warm-up: none

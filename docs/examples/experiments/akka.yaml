@@ -9,3 +9,5 @@ instances: 2
 engine: simulated
 repetitions: 100
 x: delay
+rules: default
+warm-up: none

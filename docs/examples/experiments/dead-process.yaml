@@ -12,3 +12,4 @@ random-numbers: shared
 monitor: 1%
 repetitions: 10
 x: crash
+rules: default

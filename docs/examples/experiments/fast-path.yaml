@@ -8,3 +8,5 @@ delay: exponential(1ms, mean 4ms)
 timeout: 500ms
 instances: 50
 repetitions: 20
+rules: default
+warm-up: none

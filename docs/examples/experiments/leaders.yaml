@@ -7,6 +7,7 @@ crash: p0
 first-coordinator: [p0, next, last]
 timeout: [50ms, 100ms, 200ms, 400ms]
 rules: plain
+warm-up: none
 instances: 100
 repetitions: 2
 y-label: mean latency of 100 instances in ms

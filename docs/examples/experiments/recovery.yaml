@@ -11,3 +11,5 @@ instances: 100
 limit: 20s
 repetitions: 20
 x: journal
+rules: default
+warm-up: none

@@ -6,3 +6,5 @@ delay: uniform(1ms, 9ms)
 loss: [0, 0.05]
 catch-up: [first, swift]
 repetitions: 5000
+rules: default
+warm-up: none

@@ -9,3 +9,4 @@ loss: [0.1, 0.2]
 limit: 7ms
 repetitions: 5000
 rules: plain
+warm-up: none

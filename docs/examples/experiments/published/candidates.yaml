@@ -17,3 +17,4 @@ repetitions: 1000
 x: high
 goal: p95
 plot-y: p95
+warm-up: none

@@ -9,3 +9,4 @@ timeout: [120ms, 150ms, 179ms, 181ms, 250ms, 500ms]
 rules: [plain, default]
 limit: 20s
 repetitions: 1
+warm-up: none

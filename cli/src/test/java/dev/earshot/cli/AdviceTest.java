@@ -26,10 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdviceTest {
     /** About one instance in a hundred waits for its timeout. */
     private static final String RARE =
-            " --set protocol=LastVoting --set delay=uniform(4ms,6ms) --set loss=0.005 --set random-numbers=shared --set seed=1 --set rules=default";
+            " --set protocol=LastVoting --set delay=uniform(4ms,6ms) --set loss=0.005 --set random-numbers=shared --set seed=1 --set rules=default --set warm-up=none";
 
     private static final String RESEND = " --set protocol=" + Resend.class.getName() + " --classpath "
-            + Path.of("target/test-classes").toAbsolutePath() + " resend.yaml --set rules=default";
+            + Path.of("target/test-classes").toAbsolutePath() + " resend.yaml --set rules=default --set warm-up=none";
 
     /** p0 asks in every round until p1 has heard it in time. The answer takes no time. */
     public static final class Resend extends DecidingProcess<Integer, Integer> {

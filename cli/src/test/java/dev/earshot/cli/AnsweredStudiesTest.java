@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("medium")
 class AnsweredStudiesTest {
     private static final String NO_RULES =
-            "error: the study compares timeouts, which the runtime may override, and names"
-                    + " no rules; add 'rules: plain' to measure the timeouts alone, or 'rules: default' for a deployed group\n";
-    private static final String NO_WARM_UP = " learns anew in each run, and the study names no warm-up; add one such as"
-            + " 'warm-up: 20' or 'warm-up: 2s' to measure what it has learned, or 'warm-up: 0' to measure its cold start\n";
+            "error: the study ranks settings, which the runtime may help unequally, and names no rules; add"
+                    + " 'rules: plain' to measure the rounds alone, or 'rules: default' for a deployed group\n";
+    private static final String NO_WARM_UP = " learns anew in each run, and no warm-up is named; add a line such as"
+            + " 'warm-up: 3s' to measure a group that has settled, or 'warm-up: none' to measure its cold start\n";
     private static final Path GOLDEN = Repository.root().resolve("cli/src/test/golden");
 
     private final Path folder;
@@ -78,12 +78,12 @@ class AnsweredStudiesTest {
 
     @Test
     void an_outage_does_not_use_up_the_limit_of_a_search() {
-        Ran search = plain().with("delay=115ms", "partition=p0 | p1 | p2@0s..46s", "warm-up=1", "instances=10")
-                .with("goal=gap")
+        Ran search = plain().with("delay=115ms", "partition=p0 | p1 | p2@0s..46s", "instances=20")
+                .with("goal=p50")
                 .run("tune", "--over", "timeout=backoff(185ms..300ms, 2, 10min)", "--within", "50%", "--runs", "200");
 
         assertThat(search.out())
-                .containsPattern("backoff.236ms, 2, 10min.( leads|, gap 460)")
+                .containsPattern("backoff.236ms, 2, 10min.( leads|, p50 460)")
                 .doesNotContain("left out");
     }
 
@@ -197,7 +197,7 @@ class AnsweredStudiesTest {
 
         assertThat(study.run("--out", "e").err()).isEqualTo(NO_RULES);
         assertThat(study.run("--out", "e", "--shard", "0/2").err()).isEqualTo(NO_RULES);
-        assertThat(lastVoting().run("tune", "--over", "timeout=10ms..1s").err()).isEqualTo(NO_RULES);
+        assertThat(study.run("tune", "--over", "timeout=10ms..1s").err()).isEqualTo(NO_RULES);
         assertThat(folder.resolve("e")).doesNotExist();
         assertThat(study.with("rules=plain").cells())
                 .map(cell -> Math.round(Study.mean(cell)))
@@ -207,13 +207,15 @@ class AnsweredStudiesTest {
 
     @Test
     void one_timeout_needs_no_rules_until_another_is_added_or_compared_with_it() {
-        Study study = lastVoting().with("repetitions=8");
+        Study study = lastVoting().with("repetitions=8", "warm-up=none");
         assertExit(0, study.with("timeout=20ms").run("--out", "short"));
         study.with("timeout=40ms").run("--out", "long", "--shard", "0/1");
         Ran.in(folder, "merge", "long");
 
         assertThat(study.with("timeout=20ms,40ms").run("--out", "short").err()).isEqualTo(NO_RULES);
-        assertThat(compare("short", "long").err()).contains("and that in short names no rules; add 'rules: plain'");
+        assertThat(compare("short", "long").err())
+                .contains(
+                        "and that in short names no rules; to compare its runs as they are, add 'rules: default@0.11'");
         assertThat(compare("long", "short").err()).contains("and that in long names no rules");
 
         study.with("timeout=20ms", "rules=default").run("--out", "short");
@@ -279,7 +281,22 @@ class AnsweredStudiesTest {
             assertExit(2, ran);
         }
         assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
-        assertThat(compare("e", "e").out()).contains("the first had runs cut off by the limit");
+        assertThat(compare("e", "e").out())
+                .contains(
+                        name.equals("cut")
+                                ? "the first had runs cut off by the limit"
+                                : "the first had not ended the warm-up");
+    }
+
+    /** These files have version 7 of shards and version 9 of the columns. They are never edited. */
+    @Test
+    void frozen_shards_keep_the_windows_of_their_runs_and_the_changes_of_a_trace_that_is_gone() {
+        Path frozen = GOLDEN.resolve("shard-7/window");
+
+        Ran merged = Ran.in(folder, "merge", frozen.toString(), "--out", "e");
+
+        assertThat(merged.out()).contains("ended too early for 'delay: trace(t.csv, time time_s)'");
+        assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
     }
 
     /** These files have version 6 of shards and version 8 of the columns. They are never edited. */

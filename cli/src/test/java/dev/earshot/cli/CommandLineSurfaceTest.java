@@ -159,7 +159,7 @@ class CommandLineSurfaceTest {
         Files.writeString(folder.resolve("e.yaml"), "experiment: e\nprotocol: OneThirdRule\nrepetitions: 3\n");
         both("experiment e.yaml --out e");
         both("experiment compare e e");
-        Files.writeString(folder.resolve("e.yaml"), "rules: default\n", StandardOpenOption.APPEND);
+        Files.writeString(folder.resolve("e.yaml"), "rules: default\nwarm-up: none\n", StandardOpenOption.APPEND);
         both("experiment tune e.yaml --over timeout=10ms..20ms");
         try (Stream<Path> files = Files.list(folder.resolve("e"))) {
             for (Path file : files.filter(one -> one.toString().matches(".*\\.(csv|json)"))

@@ -252,8 +252,8 @@ class DeploymentTest {
     private void assertSpread(int repetitions) throws Exception {
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 3, ""));
         Models models = new Models(getClass().getClassLoader(), folder);
-        String sweep = "experiment --set protocol=LastVoting,BenOr --set loss=0.1 --set instances=5 --set repetitions="
-                + repetitions + " --out ";
+        String sweep = "experiment --set protocol=LastVoting,BenOr --set loss=0.1 --set instances=5"
+                + " --set rules=default --set warm-up=none --set repetitions=" + repetitions + " --out ";
         Worker dying = new Worker(group, "p0", Optional.empty(), models, 1);
         CompletableFuture<Ran> spread =
                 CompletableFuture.supplyAsync(() -> earshot(sweep + "spread --workers group.conf"));

@@ -23,7 +23,14 @@ class ExperimentTest {
 
     private static String[] quick(String... more) {
         return Stream.concat(
-                        Stream.of("experiment", "--set", "protocol=LastVoting", "--set", "repetitions=8"),
+                        Stream.of(
+                                "experiment",
+                                "--set",
+                                "protocol=LastVoting",
+                                "--set",
+                                "repetitions=8",
+                                "--set=rules=default",
+                                "--set=warm-up=none"),
                         Stream.of(more))
                 .toArray(String[]::new);
     }
@@ -263,7 +270,15 @@ class ExperimentTest {
     @Test
     void a_comparison_says_which_runs_had_false_claims() {
         String[] synchronous = {
-            "experiment", "--set", "protocol=FloodMin(f=1)", "--set", "synchrony=acknowledged", "--set", "timeout=10ms"
+            "experiment",
+            "--set",
+            "protocol=FloodMin(f=1)",
+            "--set",
+            "synchrony=acknowledged",
+            "--set",
+            "timeout=10ms",
+            "--set=rules=default",
+            "--set=warm-up=none"
         };
         Ran.in(folder, with(synchronous, "--out", "a"));
         Ran.in(folder, with(synchronous, "--set", "loss=0.4", "--out", "b"));

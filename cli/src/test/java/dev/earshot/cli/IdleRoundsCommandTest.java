@@ -60,7 +60,13 @@ class IdleRoundsCommandTest {
     }
 
     private Ran study(String rules) {
-        return Study.in(folder, "protocol=Dictator.java,LastVoting", "n=3", "repetitions=2", "rules=" + rules)
+        return Study.in(
+                        folder,
+                        "protocol=Dictator.java,LastVoting",
+                        "n=3",
+                        "repetitions=2",
+                        "rules=" + rules,
+                        "warm-up=none")
                 .run("--out", rules);
     }
 

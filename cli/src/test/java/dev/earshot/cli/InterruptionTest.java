@@ -131,6 +131,8 @@ class InterruptionTest {
             "protocol=LastVoting",
             "--set",
             "loss=0,0.2",
+            "--set=rules=default",
+            "--set=warm-up=none",
             "--set",
             "repetitions=100000",
             "--out",

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What studies count, and how they follow a load over time. */
 class LoadTest {
     /** An instance takes 20 ms. */
-    private static final String STEADY = "--set protocol=LastVoting --set timeout=5s --set repetitions=2 --out o";
+    private static final String STEADY =
+            "--set protocol=LastVoting --set timeout=5s --set repetitions=2 --set rules=default --set warm-up=none --out o";
 
     @TempDir
     Path folder;

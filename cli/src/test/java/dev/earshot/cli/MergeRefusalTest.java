@@ -125,9 +125,9 @@ class MergeRefusalTest {
         assertThat(merged.out()).contains("undecided: the claims of OneThirdRule cannot be judged without the classes");
         assertThat(merged.exit()).isEqualTo(2);
 
-        rewriteBoth(text -> text.replace("earshot-shard/6", "earshot-shard/7"));
+        rewriteBoth(text -> text.replace("earshot-shard/7", "earshot-shard/8"));
         assertThat(refusal("merge o"))
-                .isEqualTo("'" + FIRST + "' has the format earshot-shard/7, and this Earshot reads earshot-shard/6; use"
+                .isEqualTo("'" + FIRST + "' has the format earshot-shard/8, and this Earshot reads earshot-shard/7; use"
                         + " the Earshot that wrote it");
     }
 
@@ -160,7 +160,7 @@ class MergeRefusalTest {
                 .isEqualTo("line 2 does not match its checksum");
         assertThat(damage(text -> text.replaceFirst("(?m)^runs\t.*\n", ""))).endsWith(" does not match its checksum");
         assertThat(damage(text -> text + text)).endsWith(" comes after its last line");
-        assertThat(damage(text -> "cell,repetition\n")).isEqualTo("it does not begin with earshot-shard/6");
+        assertThat(damage(text -> "cell,repetition\n")).isEqualTo("it does not begin with earshot-shard/7");
     }
 
     @Test

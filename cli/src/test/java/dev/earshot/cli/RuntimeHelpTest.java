@@ -76,12 +76,12 @@ class RuntimeHelpTest {
     /** The timeout is below the round trip of 180 ms, so only timed rounds decide. */
     private Study belowTheRoundTrip() {
         return Study.in(folder, "protocol=LastVoting", "n=5", "delay=90ms", "timeout=120ms")
-                .with("rules=0.8", "limit=10s", "repetitions=4");
+                .with("rules=0.8", "warm-up=none", "limit=10s", "repetitions=4");
     }
 
     private Study lossy() {
         return Study.in(folder, "protocol=" + Unclaimed.class.getName() + "," + Claimed.class.getName())
-                .with("n=4", "delay=2ms", "timeout=10ms", "random-numbers=shared");
+                .with("n=4", "delay=2ms", "timeout=10ms", "random-numbers=shared", "warm-up=none");
     }
 
     @Test
@@ -270,6 +270,7 @@ class RuntimeHelpTest {
         JsonNode cells = Study.in(folder, "protocol=LastVoting", "n=2", "delay=200ms", "timeout=backoff(600ms, 2, 60s)")
                 .with(
                         "rules=default - fallback,plain",
+                        "warm-up=none",
                         "load=window(6)",
                         "instances=18",
                         "limit=5m",

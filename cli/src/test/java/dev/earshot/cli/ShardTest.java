@@ -36,11 +36,12 @@ class ShardTest {
     private static final String SAMPLE = "sample OneThirdRule --n 3 --seed 5 --length 2";
     private static final String SIMULATE = "simulate OneThirdRule --n 3 --loss 0.2 --delay uniform(1ms,9ms) --seed -3";
     private static final String EXPERIMENT = "experiment --set protocol=OneThirdRule --set n=3 --set loss=0,0.1"
-            + " --set delay=uniform(1ms,9ms) --set instances=1";
+            + " --set delay=uniform(1ms,9ms) --set instances=1 --set rules=default --set warm-up=none";
     private static final String LONELY = "sample dev.earshot.cli.ShardTest$Lonely --n 3 --length 3 --rounds 120";
     private static final String FLOOD = "FloodMin --n 3 -P f=1";
     private static final String FLOOD_EXPERIMENT =
-            "experiment --set protocol=FloodMin(f=1) --set synchrony=acknowledged --set timeout=10ms";
+            "experiment --set protocol=FloodMin(f=1) --set synchrony=acknowledged --set timeout=10ms"
+                    + " --set rules=default --set warm-up=none";
 
     @TempDir
     Path folder;
@@ -318,7 +319,7 @@ class ShardTest {
                 "sample BenOr --n 3 --rounds 6000",
                 "simulate LastVoting --n 5 --loss 0.2 --delay lan --runs 700",
                 "experiment --set protocol=LastVoting,Paxos --set n=3,5 --set loss=0.1 --set timeout=10ms,40ms"
-                        + " --set rules=default"
+                        + " --set rules=default --set warm-up=none"
             })
     void larger_studies_merge_for_many_numbers_of_shards(String command) throws IOException {
         assertThat(compared(command, "", 2, 7, 16).out()).startsWith("SAMPLED ");

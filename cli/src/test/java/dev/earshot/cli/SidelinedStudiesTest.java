@@ -25,7 +25,7 @@ class SidelinedStudiesTest {
     /** p1 and p2 are a quick majority. */
     private Study distant() {
         return Study.in(folder, "protocol=LastVoting", "n=3", "delay=2ms + p0 <-> all 300ms", "end=majority")
-                .with("load=rate(20/s)", "duration=6s", "limit=15s", "repetitions=1");
+                .with("load=rate(20/s)", "duration=6s", "limit=15s", "repetitions=1", "rules=default", "warm-up=none");
     }
 
     private static List<String> lines(Ran ran) {

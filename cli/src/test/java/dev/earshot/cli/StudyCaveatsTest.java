@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A study says what would make its figures mislead, and its plots show only what was measured. */
 @Tag("medium")
 class StudyCaveatsTest {
-    private static final String COLD = "a learning timeout starts each run at its maximum";
+    private static final String COLD = "a learning timeout starts each run anew";
 
     @TempDir
     Path folder;
@@ -156,7 +156,7 @@ class StudyCaveatsTest {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(3000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "warm-up=20", "instances=30", "limit=30s", "repetitions=20", "rules=plain")
-                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, start random),20ms");
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, every 1s, start random),20ms");
 
         assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=20ms; worse");
     }
@@ -166,7 +166,7 @@ class StudyCaveatsTest {
         Files.writeString(folder.resolve("d.csv"), "2\n".repeat(6000) + "900\n".repeat(6000));
         Study study = lastVoting()
                 .with("n=2", "timeout=2s", "instances=200", "limit=30s", "repetitions=20", "rules=plain")
-                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, start random),30ms");
+                .with("delay=2ms + p0 -> p1 trace(d.csv, ms, one way, every 1s, start random),30ms");
 
         assertThat(study.run("--out", "e").out()).contains("lowest mean latency: delay=30ms; worse");
     }

@@ -41,6 +41,8 @@ class StudyFolderTest {
                 timeout: 1s + p0 class:Growing + p2 500ms
                 instances: 3
                 repetitions: 4
+                rules: default
+                warm-up: none
                 """);
         Files.writeString(work.resolve("my studies/delays.csv"), "4\n6\n5\n");
         Files.writeString(work.resolve("my studies/Growing.java"), """
@@ -332,7 +334,9 @@ class StudyFolderTest {
         Files.copy(frozen.resolve("experiment.txt"), work.resolve("e/experiment.txt"), REPLACE_EXISTING);
         Ran ran = Ran.in(work, "experiment", "e/repeat/study.yaml", "--set", "n=3,5", "--out", "e");
 
-        assertThat(ran.out()).as(ran.err()).contains("RESULT runs=4 ", "the rules 0.8 act differently since 0.11.0");
+        assertThat(ran.out())
+                .as(ran.err())
+                .contains("RESULT runs=4 ", "only the Earshot that made the runs adds to them");
         assertThat(work.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
     }
 

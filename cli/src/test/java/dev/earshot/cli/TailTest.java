@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Experiments rest on all instances. */
 class TailTest {
     private static final String LOSSY =
-            " --set protocol=LastVoting --set delay=uniform(1ms,9ms) --set loss=0.03 --set limit=1000s --set instances=50 --set repetitions=20";
+            " --set protocol=LastVoting --set delay=uniform(1ms,9ms) --set loss=0.03 --set limit=1000s --set instances=50 --set repetitions=20 --set warm-up=none";
     /** An instance takes 20 ms. */
     private static final String STEADY =
-            " --set protocol=LastVoting --set timeout=5s --set instances=10 --set repetitions=2 --set rules=default";
+            " --set protocol=LastVoting --set timeout=5s --set instances=10 --set repetitions=2 --set rules=default --set warm-up=none";
 
     private static final Path RELEASES = Repository.root().resolve("cli/src/test/resources/releases");
 
@@ -123,7 +123,7 @@ class TailTest {
     @Tag("medium")
     @Test
     void a_warm_up_is_left_out_by_count_or_by_time() throws IOException {
-        JsonNode cells = json("experiment" + STEADY + " --set pause=p0@0ms..1s --set warm-up=none,1,1s,10")
+        JsonNode cells = json("experiment" + STEADY + " --set crash=p0 --set warm-up=none,1,1s,10")
                 .at("/experiment/cells");
 
         assertThat(millis(cells.get(0), "max")).isGreaterThan(1000);
@@ -209,6 +209,7 @@ class TailTest {
                 .contains("have no histograms")
                 .doesNotContain("p99");
         assertThat(folder.resolve("o/report.html")).content().contains("have no histograms");
+        ran(folder, "experiment o/repeat/study.yaml --set rules=0.5 --set warm-up=none --out o");
         assertThat(ran(folder, "experiment compare o slow --ignore timeout --ignore rules --ignore catch-up")
                         .out())
                 .contains("lower throughput", "the runs of o are from before 0.5.0");

@@ -18,7 +18,7 @@ class UnsafeProtocolsTest {
 
     private Study study(String protocols) {
         return Study.in(folder, "protocol=" + protocols, "n=3", "delay=5ms", "loss=0,0.4", "timeout=50ms")
-                .with("synchrony=acknowledged", "repetitions=20");
+                .with("synchrony=acknowledged", "repetitions=20", "rules=default", "warm-up=none");
     }
 
     @Test
@@ -58,6 +58,7 @@ class UnsafeProtocolsTest {
     void also_if_the_baseline_lacks_the_setting_with_the_violation() {
         study("FloodMin").run("--out", "unsafe");
         Study.in(folder, "protocol=LastVoting", "n=3", "delay=5ms", "loss=0", "timeout=50ms", "synchrony=acknowledged")
+                .with("rules=default", "warm-up=none")
                 .run("--out", "lossless");
 
         assertThat(compared("lossless", "unsafe")).containsOnlyOnce(WARNING);

@@ -323,6 +323,8 @@ class UnusedClaimsTest {
                 "--set=experiment=x",
                 "--set=protocol=Still.java",
                 "--set=n=2,3",
+                "--set=rules=default",
+                "--set=warm-up=none",
                 "--set=repetitions=1");
 
         assertExit(1, ran);

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UserFilesTest {
     private static final String MINE = "my own work\n";
     private static final String STUDY =
-            "experiment --set protocol=LastVoting --set n=3,4 --set repetitions=2 --set instances=3";
+            "experiment --set protocol=LastVoting --set n=3,4 --set repetitions=2 --set instances=3"
+                    + " --set rules=default --set warm-up=none";
 
     @TempDir
     Path folder;

@@ -77,9 +77,8 @@ final class DelayFiles {
                 ? LoadedContent.ABSENT
                 : new LoadedContent(
                         file.identity(),
-                        file.identity(),
                         Optional.of(new LoadedFile(file.name(), file.path(), summary(text, n))),
-                        reading(text, n).lastChange());
+                        reading(text, n).changes());
     }
 
     /** The name of the file, and what was read from it for a group of n. */

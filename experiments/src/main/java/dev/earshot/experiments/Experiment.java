@@ -84,8 +84,9 @@ public record Experiment(
      * The values with a class or a delay file that is here, and is not that of stored runs. Algorithms are left out.
      *
      * @param hashes the {@link #origins} of those runs
+     * @param comparesClasses false for runs up to 0.9.0, whose hash of a class also covers Earshot's own classes
      */
-    public List<String> changedSince(Map<String, String> hashes) {
+    public List<String> changedSince(Map<String, String> hashes, boolean comparesClasses) {
         return valuesWith((value, loaded) -> {
             if (loaded.contains(LoadedContent.UNREADABLE)) {
                 // a form that this Earshot does not know is only a label, unless it named a class or a file
@@ -93,6 +94,7 @@ public record Experiment(
             }
             String[] stored = hashes.getOrDefault(value, "").split("\\+", -1);
             return IntStream.range(0, loaded.size())
+                    .filter(i -> comparesClasses || loaded.get(i).file().isPresent())
                     .anyMatch(i -> loaded.get(i).differsFrom(stored.length == loaded.size() ? stored[i] : ""));
         });
     }
@@ -123,6 +125,11 @@ public record Experiment(
         return settings.stream()
                 .map(setting -> setting.workload().design())
                 .anyMatch(design -> design.hasWarmUp() && design.warmsUpWithin());
+    }
+
+    /** Whether it ranks the values of x. Latencies with different ends measure different things. */
+    public boolean ranks() {
+        return x.values().size() > 1 && x.key() != Key.END;
     }
 
     /** The keys that have more than one value. */

@@ -2,6 +2,7 @@ package dev.earshot.experiments;
 
 import dev.earshot.experiments.latency.DelayFile;
 import dev.earshot.experiments.latency.DelayFileRules;
+import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.faults.MessageLoss;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,13 +32,16 @@ public final class Models {
     static final String DELAYS =
             "none, 5ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms), log-normal(median 5ms, sigma 0.5),"
                     + " normal(mean 5ms, deviation 1ms), correlated(mean 5ms, deviation 1ms, correlation 0.9),"
-                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), trace(FILE, ms), trace(FILE, ms, time COLUMN), trace(FILE, ms, every 100ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
+                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), trace(FILE, ms, time COLUMN), trace(FILE, ms, every 100ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
                     + " lan, regions, 5ms + p0 -> p1 50ms, or class: and the name of a class that implements Delay";
     static final String LOSSES = "a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01,"
             + " to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss";
     static final String TIMEOUTS = Policies.TIMEOUTS
             + ", elastic(100ms, factor 2, cap 2s), random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy"
             + "; 50ms + p0 10ms gives p0 its own";
+
+    /** The built-in models whose tails are longer than an exponential one. */
+    private static final Set<String> LONG_TAILED = Set.of("log-normal", "pareto", "lan", "regions");
 
     private final ClassLoader classes;
     private final List<Path> directories;
@@ -135,6 +140,17 @@ public final class Models {
         return Links.all(delays.computeIfAbsent(text, Models::delay));
     }
 
+    /** The traits of one model of delays, which need neither its class nor its file. */
+    static Set<DelayTrait> traits(String model) {
+        if (DelayFile.isNamedBy(model)) {
+            return DelayFile.traits(model);
+        }
+        return UserClass.isNamedBy(model)
+                        || LONG_TAILED.contains(NamedValues.of(model).name())
+                ? Set.of(DelayTrait.LONG_TAIL)
+                : Set.of();
+    }
+
     /** How long a sync takes in a group of n; empty if there is no journal. */
     Optional<Delay> sync(String text, int n) {
         if (text.equals("none")) {
@@ -226,6 +242,6 @@ public final class Models {
     }
 
     private static LoadedContent hashed(Class<?> type) {
-        return new LoadedContent(CodeIdentity.withoutRuntime(type), CodeIdentity.of(type), Optional.empty(), 0);
+        return new LoadedContent(CodeIdentity.withoutRuntime(type), Optional.empty(), Optional.empty());
     }
 }

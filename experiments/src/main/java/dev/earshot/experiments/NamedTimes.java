@@ -2,15 +2,9 @@ package dev.earshot.experiments;
 
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.QuantityNormaliser;
-import dev.earshot.runtime.text.DurationText;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,27 +15,15 @@ import org.jspecify.annotations.NullMarked;
 public final class NamedTimes {
     private static final List<Key> TIMED = List.of(Key.CRASH, Key.PAUSE, Key.PARTITION, Key.CHANGE_AT, Key.LOAD);
 
-    /**
-     * Something that happens to a run that is long enough.
-     *
-     * @param value the key and the part of its value, as in {@code crash: p0@1s}
-     * @param nanos how long a run must last for it; the mean time until a recurring random fault
-     * @param chance that it happens to a run of a given length
-     */
-    public record Event(String value, long nanos, DoubleUnaryOperator chance) {
-        /** The time as users write it. */
-        public String time() {
-            return DurationText.of(Duration.ofNanos(nanos));
-        }
-    }
-
-    private final List<Event> events = new ArrayList<>();
+    private final Function<Key, String> values;
+    private final List<TimedEvent> events = new ArrayList<>();
     private final long duration;
     private final int n;
     private long last;
 
     private NamedTimes(Function<Key, String> values) {
         String given = values.apply(Key.DURATION);
+        this.values = values;
         this.duration = given.equals(Key.DURATION.byDefault()) ? 0 : nanos(given);
         this.n = Integer.parseInt(values.apply(Key.N).strip());
         this.last = duration;
@@ -57,56 +39,51 @@ public final class NamedTimes {
         return new NamedTimes(values);
     }
 
-    private List<Event> read(Key key, String part) {
+    private List<TimedEvent> read(Key key, String part) {
         String value = key.word() + ": " + part;
         String[] whatAndWhen = part.split("@", 2);
         String[] times = whatAndWhen.length == 2 ? whatAndWhen[1].split("\\.\\.", 2) : new String[] {"0s"};
         long from = nanos(times[0]);
+        long until = times.length == 1 ? Long.MAX_VALUE : named(nanos(times[1]));
         NamedValues call = NamedValues.of(whatAndWhen[0]);
         if (call.is("random", 2)) {
-            return List.of(recurring(value, call.span(0, "every").toNanos(), key == Key.PARTITION ? 1 : n));
+            return List.of(TimedEvent.random(value, call.span(0, "every").toNanos(), key == Key.PARTITION ? 1 : n));
         } else if (call.is("uniform", 2)) {
-            return List.of(begins(
-                    value, call.span(0, "least").toNanos(), call.span(1, "most").toNanos()));
+            long least = call.span(0, "least").toNanos();
+            long most = named(call.span(1, "most").toNanos());
+            return least < most ? List.of(TimedEvent.between(value, least, most)) : once(value, most);
         } else if (call.is("alternating", 2)) {
-            from = call.span(0, "before").toNanos();
+            long before = named(call.span(0, "before").toNanos());
+            long period = WaitLimit.sum(before, call.span(1, "later").toNanos());
+            return List.of(TimedEvent.periodic(value, before, period, until));
         } else if (call.is("restarts", 3)) {
-            from = WaitLimit.sum(from, call.span(1, "up").toNanos());
+            long up = call.span(1, "up").toNanos();
+            long period = WaitLimit.sum(up, call.span(2, "down").toNanos());
+            return List.of(TimedEvent.periodic(value, named(WaitLimit.sum(from, up)), period, until));
         } else if (key == Key.CHANGE_AT && part.matches("[0-9.].*")) {
-            from = nanos(part);
+            return once(value, named(nanos(part)));
         }
-        Event beginning = begins(value, from, from);
-        if (times.length == 1) {
-            return List.of(beginning);
+        List<TimedEvent> found = new ArrayList<>(once(value, named(from)));
+        if (times.length == 2) {
+            // the end of a step is a further step, unless the load ends with it
+            boolean isStep = key == Key.LOAD && until != duration;
+            found.add(isStep ? TimedEvent.at(value, until) : TimedEvent.ending(value, until));
         }
-        long until = nanos(times[1]);
-        last = Math.max(last, until);
-        // an outage may outlast a run, but the end of a step is a further step
-        return key == Key.LOAD
-                ? List.of(beginning, new Event(value, until, length -> proposing(length) >= until ? 1 : 0))
-                : List.of(beginning);
+        return found;
+    }
+
+    /** What holds from the start of a run is no event. */
+    private static List<TimedEvent> once(String value, long time) {
+        return time == 0 ? List.of() : List.of(TimedEvent.at(value, time));
+    }
+
+    private long named(long time) {
+        last = Math.max(last, time);
+        return time;
     }
 
     private static long nanos(String text) {
         return QuantityNormaliser.parse(text.strip(), NamedValues::span).toNanos();
-    }
-
-    /** Something begins at a time that is drawn uniformly between these two. */
-    private Event begins(String value, long least, long most) {
-        last = Math.max(last, most);
-        return new Event(value, most, length -> {
-            double passed = proposing(length) - (double) least;
-            return most == 0 ? 1 : passed <= 0 ? 0 : Math.min(1, passed / (double) (most - least));
-        });
-    }
-
-    private Event recurring(String value, long every, int places) {
-        return new Event(value, every, length -> -StrictMath.expm1(-places * proposing(length) / Math.max(1, every)));
-    }
-
-    /** What begins after the duration meets only the instances that are left over. */
-    private double proposing(double length) {
-        return duration == 0 ? length : Math.min(length, (double) duration);
     }
 
     /** The duration; 0 if there is none. */
@@ -119,29 +96,10 @@ public final class NamedTimes {
         return last;
     }
 
-    /** The first event that has its own time after the start of a run. */
-    Optional<Event> firstTimed() {
-        return events.stream()
-                .filter(event -> event.nanos() > 0 && event.chance().applyAsDouble((double) event.nanos() + 1) == 1)
-                .min(Comparator.comparingLong(Event::nanos));
-    }
-
-    /**
-     * The latest event that these runs are too short for. A random event counts as reached if the number of runs that are
-     * expected to meet it rounds to at least one.
-     *
-     * @param lengths how long each run lasted
-     * @param weight for how many runs each of them stands
-     */
-    public Optional<Event> unreached(double[] lengths, double weight) {
-        return events.stream()
-                .filter(event ->
-                        weight * DoubleStream.of(lengths).map(event.chance()).sum() < 0.5)
-                .max(Comparator.comparingLong(Event::nanos));
-    }
-
-    /** The latest event that cannot happen to a run of this length. */
-    public Optional<Event> beyond(double length) {
-        return unreached(new double[] {length}, Double.MAX_VALUE);
+    /** The events that the values name, and the changes of these traces. */
+    public List<TimedEvent> events(List<SettingTraits.Trace> traces) {
+        List<TimedEvent> all = new ArrayList<>(events);
+        traces.forEach(it -> all.add(TimedEvent.of(it.key().word() + ": " + values.apply(it.key()), it.changes())));
+        return all;
     }
 }

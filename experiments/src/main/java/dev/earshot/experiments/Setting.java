@@ -21,6 +21,9 @@ public final class Setting {
     private final Map<Key, List<LoadedContent>> contents;
     private final Models models;
 
+    /** Null until they are asked for. */
+    private SettingTraits traits;
+
     Setting(
             int index,
             Map<Key, String> texts,
@@ -61,6 +64,29 @@ public final class Setting {
     /** The value of every key. */
     public Map<Key, String> texts() {
         return texts;
+    }
+
+    /** The value of one key. */
+    public String value(Key key) {
+        return texts.getOrDefault(key, key.byDefault());
+    }
+
+    /** The traits of a setting that {@link #isRunnable}. Its timeout policy is asked for them once. */
+    public synchronized SettingTraits traits() {
+        if (traits == null) {
+            traits = SettingTraits.of(this);
+        }
+        return traits;
+    }
+
+    /** The traces that its runs must meet whole. */
+    public List<SettingTraits.Trace> traces() {
+        return contents.keySet().stream()
+                .flatMap(key -> contents(key).stream()
+                        .flatMap(file -> file.changes().stream())
+                        .map(changes -> new SettingTraits.Trace(key, changes)))
+                .distinct()
+                .toList();
     }
 
     /** The algorithm. */

@@ -1,5 +1,6 @@
 package dev.earshot.experiments;
 
+import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.experiments.statistics.LatencyHistogram;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.QuantityNormaliser;
@@ -7,18 +8,17 @@ import dev.earshot.runtime.text.UnknownFormException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What could make a round of a setting wait out its timeout, however rarely. It is read from the values of the keys,
- * which are all that a stored study has.
+ * What could make a round of a setting wait out its timeout, however rarely. It is read from the values of the keys
+ * and the {@link SettingTraits}, which are all that a stored study has.
  *
  * @param causes the values that can lose a message or hold it back for long
- * @param timeout the first time in the timeout policy, in nanoseconds; the limit if it has none
+ * @param timeout the first timeout, in nanoseconds; the limit if it is unknown
  * @param limit in nanoseconds
  * @param outage how long a random pause or partition lasts, in nanoseconds; no timeout shortens it
  * @param byJitter whether varying delays are a cause too: a matrix may hold samples with a long tail, and a round that
@@ -46,30 +46,28 @@ public record StallCauses(
     /** A time that is drawn uniformly between these, in nanoseconds. */
     public record TimeRange(long earliest, long latest) {}
 
-    private static final Pattern TIME = Pattern.compile("(?<![\\w.])[0-9]*\\.?[0-9]+(ns|us|ms|s|m)\\b");
-    private static final Pattern LONG_TAIL = Pattern.compile("log-normal|pareto|measured|trace|sigma|class:");
     private static final Pattern RANDOM = Pattern.compile("random\\([^)]*\\)");
     private static final Pattern BURSTS = Pattern.compile("(bursts|gilbert-elliott)\\([^)]*\\)");
-    private static final Pattern RANDOM_START = Pattern.compile("start[\\s=:]+random");
 
-    /** Of the setting with these values. */
-    public static StallCauses of(Function<Key, String> values) {
+    /** Of the setting with these values and traits. */
+    public static StallCauses of(Function<Key, String> values, SettingTraits traits) {
         long limit = QuantityNormaliser.parse(values.apply(Key.LIMIT), NamedValues::span)
                 .toNanos();
-        Matcher time = TIME.matcher(values.apply(Key.TIMEOUT));
+
         boolean changesAtRandom = values.apply(Key.CHANGE_AT).contains("uniform");
         long outage = longestRandom(values.apply(Key.PAUSE) + values.apply(Key.PARTITION));
-        String delays = values.apply(Key.DELAY) + values.apply(Key.LATER_DELAY);
+
         return new StallCauses(
                 Stream.of(Key.values())
-                        .filter(key -> isCause(key, values.apply(key)) || (key == Key.LATER_DELAY && changesAtRandom))
+                        .filter(key ->
+                                isCause(key, values.apply(key), traits) || (key == Key.LATER_DELAY && changesAtRandom))
                         .map(values)
                         .toList(),
-                time.find() ? NamedValues.span(time.group()).toNanos() : limit,
+                traits.firstTimeout() == 0 ? limit : Math.min(limit, traits.firstTimeout()),
                 limit,
                 outage,
-                delays.contains("matrix") || !values.apply(Key.CATCH_UP).equals(Key.CATCH_UP.byDefault()),
-                changesAtRandom || RANDOM_START.matcher(delays).find()
+                traits.has(DelayTrait.MATRIX) || !values.apply(Key.CATCH_UP).equals(Key.CATCH_UP.byDefault()),
+                changesAtRandom || traits.has(DelayTrait.RANDOM_START)
                         ? Double.POSITIVE_INFINITY
                         : (double) Math.max(outage, longestRandom(values.apply(Key.CRASH))),
                 BURSTS.matcher(values.apply(Key.LOSS) + values.apply(Key.LATER_LOSS))
@@ -146,24 +144,38 @@ public record StallCauses(
      */
     public double costToOneRun(double given, LatencyHistogram latencies, double nanos) {
         double one = costToOneInstance(given);
-        if ((lasting == 0 && burst == 0) || latencies.sum() == 0 || !(nanos > 0)) {
+        double met = instancesMet(given, latencies, nanos);
+        if (met == 1) {
             return one;
         }
-        double count = (double) latencies.count();
-        // Little's law
-        double open = Math.max(1, latencies.sum() / nanos);
-        double later = openLoop ? lasting * count / nanos : lasting * open / Math.max(given, latencies.sum() / count);
-        double met = Math.min(count, Math.max(burst, lasting == 0 ? 1 : open + later));
-        return openLoop ? met * one : Math.max(met * Math.min((double) limit, given), Math.min(met, open) * one);
+        return openLoop
+                ? met * one
+                : Math.max(met * Math.min((double) limit, given), Math.min(met, open(latencies, nanos)) * one);
     }
 
-    private static boolean isCause(Key key, String value) {
+    /** How many instances of such a run one event could meet; 1 unless a fault lasts. */
+    public double instancesMet(double given, LatencyHistogram latencies, double nanos) {
+        if ((lasting == 0 && burst == 0) || latencies.sum() == 0 || !(nanos > 0)) {
+            return 1;
+        }
+        double count = (double) latencies.count();
+        double open = open(latencies, nanos);
+        double later = openLoop ? lasting * count / nanos : lasting * open / Math.max(given, latencies.sum() / count);
+        return Math.min(count, Math.max(burst, lasting == 0 ? 1 : open + later));
+    }
+
+    /** How many instances are open at a time, by Little's law. */
+    private static double open(LatencyHistogram latencies, double nanos) {
+        return Math.max(1, latencies.sum() / nanos);
+    }
+
+    private static boolean isCause(Key key, String value, SettingTraits traits) {
         return switch (key) {
             case LOSS, LATER_LOSS -> !value.matches("same|[0.]+");
             case BANDWIDTH, ADVERSARY, PARTITION, PAUSE -> !value.equals(key.byDefault());
             case CHANGE_AT -> value.contains("uniform");
             case CRASH -> value.contains("@") || value.contains("random");
-            case DELAY, LATER_DELAY, JOURNAL -> LONG_TAIL.matcher(value).find();
+            case DELAY, LATER_DELAY, JOURNAL -> traits.has(DelayTrait.LONG_TAIL);
             default -> false;
         };
     }

@@ -31,6 +31,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "compare",
         description = {
             "Compare two folders of results, setting by setting.",
-            "Exit code 1 if the second is worse somewhere: its mean, median or tail latency or its throughput, by significantly"
+            "Exit code 1 if the second is worse somewhere: the studies' goal, and with the goal mean also the median or tail latency or the throughput, by significantly"
                     + " more than the threshold; significantly fewer decisions; or claims false in more"
                     + " runs. 2 if there are too few runs to tell, or none of a setting of the first, or nothing is decided."
         })
@@ -73,17 +75,33 @@ final class CompareCommand extends Question {
     @Option(
             names = "--goal",
             paramLabel = "STATISTIC",
-            defaultValue = "mean",
             description =
-                    "With p50, p90, p99, p99.9, gap or measure:NAME, only that figure is judged, besides decisions and claims;"
-                            + " gap is the longest gap between decisions (default: mean).")
-    String goal = "mean";
+                    "What is judged in place of the studies' goal: mean, a quantile such as p99, gap or measure:NAME. With any but the mean,"
+                            + " only that figure is judged, besides decisions and claims.")
+    String goal;
 
-    private Comparison withGoal(Comparison comparison) {
-        Statistic statistic = TuneCommand.statistic(goal);
-        Criterion criterion = Criterion.of(statistic)
-                .orElseThrow(() -> new InputException(
-                        "--goal " + goal + " cannot be compared; give mean, p50, p90, p99, p99.9, gap or a measure"));
+    /** That of the option, or else that of the studies. Those of the first releases had none. */
+    private Statistic goal(Console console) {
+        if (goal != null) {
+            return TuneCommand.statistic(goal);
+        }
+        List<String> goals = summaries(console)
+                .map(StoredSummary::goal)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        if (goals.size() > 1) {
+            throw new InputException("the goal of " + first + " is " + goals.get(0) + ", and that of " + second + " is "
+                    + goals.get(1) + "; give both studies one goal, or choose one with --goal");
+        }
+        return goals.isEmpty() ? LatencyStatistic.MEAN : TuneCommand.statistic(goals.get(0));
+    }
+
+    private Stream<StoredSummary> summaries(Console console) {
+        return Stream.of(first, second).flatMap(folder -> StoredSummary.in(console.resolve(folder)).stream());
+    }
+
+    private Comparison withGoal(Comparison comparison, Statistic statistic) {
         for (Compared one : comparison.settings()) {
             if (statistic instanceof Measure measure) {
                 requireMeasure(first, one.first(), measure);
@@ -91,7 +109,7 @@ final class CompareCommand extends Question {
                 requireOneKind(one, measure);
             }
             boolean inFirst = one.first().estimate(statistic).isPresent();
-            if (criterion != Criterion.MEAN
+            if (!statistic.equals(LatencyStatistic.MEAN)
                     && !(inFirst && one.second().estimate(statistic).isPresent())) {
                 throw new InputException((inFirst ? second : first) + " has runs without a " + statistic.words()
                         + ", since they are of an earlier release or ended within their warm-up; run that study again");
@@ -118,30 +136,42 @@ final class CompareCommand extends Question {
         return runs.measures().estimate(measure).orElseThrow().kind();
     }
 
-    /** Two studies with one timeout each need name no rules, until their timeouts are compared. */
-    private void requireNamedRules(Console console, Comparison comparison) {
+    /** To compare different settings is to rank them, although each study alone may rank nothing. */
+    private void requireNamedKeys(Console console, Comparison comparison) {
         for (Compared one : comparison.settings()) {
-            if (!one.first().values(Key.TIMEOUT).equals(one.second().values(Key.TIMEOUT))) {
-                requireNamedRules(console, first, one.first());
-                requireNamedRules(console, second, one.second());
+            for (Key key : ignored) {
+                if (!one.first().values(key).equals(one.second().values(key))) {
+                    requireNamedKeys(console, key, first, one.first());
+                    requireNamedKeys(console, key, second, one.second());
+                }
             }
         }
     }
 
-    private static void requireNamedRules(Console console, Path folder, ComparedRuns runs) {
-        if (!runs.predateNamedRules()
-                && !StoredSummary.in(console.resolve(folder))
-                        .map(StoredSummary::namesRules)
-                        .orElse(true)) {
-            throw new InputException(
-                    "the studies differ in their timeouts, which the runtime may override, and that in " + folder
-                            + " names no rules; " + RequiredKeys.NAME_RULES + ", and run it again");
+    private static void requireNamedKeys(Console console, Key differing, Path folder, ComparedRuns runs) {
+        Optional<StoredSummary> summary = StoredSummary.in(console.resolve(folder));
+        List<Key> lacking = RequiredKeys.lackedByRanking(
+                key -> summary.map(it -> names(it, key, runs)).orElse(true), runs::canLearn);
+        if (!lacking.isEmpty()) {
+            throw new InputException("the studies differ in " + differing.word() + ", so they are ranked, and that in "
+                    + folder + " names no " + lacking.stream().map(Key::word).collect(Collectors.joining(" and no "))
+                    + "; to compare its runs as they are, add "
+                    + lacking.stream()
+                            .map(key ->
+                                    "'" + key.word() + ": " + runs.values(key).get(0) + "'")
+                            .collect(Collectors.joining(" and "))
+                    + " to it, and run it again");
         }
     }
 
+    /** Where an earlier release has not stored it, only a value that never was a default is known to be named. */
+    private static boolean names(StoredSummary summary, Key key, ComparedRuns runs) {
+        Boolean stored = key == Key.RULES ? summary.namesRules() : summary.namesWarmUp();
+        return stored != null ? stored : !LegacyDefaults.history(key).containsAll(runs.values(key));
+    }
+
     private void noteReleases(Console console) {
-        List<String> releases = Stream.of(first, second)
-                .flatMap(folder -> StoredSummary.in(console.resolve(folder)).stream())
+        List<String> releases = summaries(console)
                 .flatMap(summary -> Stream.ofNullable(summary.environment().get("earshot")))
                 .distinct()
                 .toList();
@@ -194,11 +224,9 @@ final class CompareCommand extends Question {
                             .collect(Collectors.joining(" --ignore ", " ", ""))
                             .stripTrailing());
         }
-        if (ignored.contains(Key.TIMEOUT)) {
-            requireNamedRules(console, comparison);
-        }
         noteReleases(console);
-        comparison = withGoal(comparison);
+        requireNamedKeys(console, comparison);
+        comparison = withGoal(comparison, goal(console));
         Map<Compared, Set<Criterion>> worse = comparison.regressions(threshold);
         Map<Compared, CostRatio> open = comparison.undecided(threshold);
         int undecided = open.size();
@@ -210,7 +238,7 @@ final class CompareCommand extends Question {
         figures.put("undecided", undecided);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("threshold", threshold);
-        data.put("goal", goal);
+        data.put("goal", comparison.statistic().name());
         ComparisonText words = new ComparisonText(first, second, threshold, ignored);
         List<Map<String, Object>> settings = new ArrayList<>();
         for (Compared one : comparison.settings()) {

@@ -2,8 +2,8 @@ package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.console.Words;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Learning;
 import dev.earshot.experiments.outcome.ResultOrigins;
-import dev.earshot.experiments.report.ColdStart;
 import dev.earshot.experiments.report.ComparedRuns;
 import dev.earshot.experiments.report.Comparison;
 import dev.earshot.experiments.report.Comparison.Compared;
@@ -175,7 +175,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
     }
 
     private static String name(Comparison comparison, Criterion criterion) {
-        if (criterion == Criterion.MEASURE) {
+        if (criterion == comparison.goal()) {
             return comparison.statistic().name();
         }
         return criterion
@@ -228,7 +228,7 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
         monitoring(first, all, Compared::first).ifPresent(notes::add);
         monitoring(second, all, Compared::second).ifPresent(notes::add);
         if (all.stream().anyMatch(one -> one.first().startCold() || one.second().startCold())) {
-            notes.add(ColdStart.NOTE);
+            notes.add(Learning.COLD_START);
         }
         if (all.stream().anyMatch(Compared::isPaired)) {
             notes.add("runs that share their random numbers were compared in pairs");
@@ -265,6 +265,8 @@ record ComparisonText(Path first, Path second, double threshold, List<Key> ignor
                 LatencyStatistic statistic = criterion.statistic().orElseThrow();
                 yield ExperimentAnswer.LATENCY.estimate(sample.sample(statistic).orElseThrow(), statistic) + " ms";
             }
+            case QUANTILE ->
+                ExperimentAnswer.LATENCY.estimate(sample.estimate(goal).orElseThrow()) + " ms";
             case MEASURE ->
                 ExperimentAnswer.LATENCY.estimate(sample.estimate(goal).orElseThrow());
             case THROUGHPUT -> NumberText.number(sample.throughput()) + "/s";

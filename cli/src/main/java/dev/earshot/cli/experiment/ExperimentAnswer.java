@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,9 +39,14 @@ import java.util.stream.Stream;
  *
  * @param undecided the fraction of the instances of a setting that may be undecided
  * @param folder where the report is written, if it is
+ * @param names whether the study names a key
  */
 record ExperimentAnswer(
-        Summary summary, double undecided, Optional<Path> folder, Map<String, String> environment, boolean namesRules) {
+        Summary summary,
+        double undecided,
+        Optional<Path> folder,
+        Map<String, String> environment,
+        Predicate<Key> names) {
     /** What stands in the environment before the name of code or of a file whose hash it has. */
     static final String CONTENT_OF = "content of ";
 
@@ -70,7 +76,8 @@ record ExperimentAnswer(
         figures.put("refuted", summary.sum(Metric.BROKEN));
         figures.putAll(RuntimeHelp.resultKeys(summary.origins()));
         Map<String, Object> data = new LinkedHashMap<>(summary.data());
-        data.put("names_rules", namesRules);
+        data.put("names_rules", names.test(Key.RULES));
+        data.put("names_warm_up", names.test(Key.WARM_UP));
         data.put("environment", environment);
         String text = summary.broken()
                         .map(run -> refutation.orElseGet(() -> unkept(run)))

@@ -21,8 +21,6 @@ import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.ShardSet;
 import dev.earshot.cli.shard.ShardWriter;
 import dev.earshot.cli.shard.Shardable;
-import dev.earshot.cli.sources.CompilationException;
-import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.LegacyDefaults;
@@ -31,7 +29,6 @@ import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.experiments.report.OutdatedPlots;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.ExperimentRunner;
-import dev.earshot.experiments.run.FolderRefusedException;
 import dev.earshot.experiments.run.InstanceCsv;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Origin;
@@ -40,7 +37,6 @@ import dev.earshot.experiments.run.ShardedExperiment;
 import dev.earshot.experiments.worker.RemoteWorkers;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.IOException;
@@ -54,6 +50,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -137,9 +134,11 @@ public final class ExperimentCommand extends Question implements Shardable {
             if (shard.isPresent()) {
                 return shard(console, text, shard.get(), relative);
             }
-            boolean namesRules = shards.map(ExperimentShards::namesRules).orElse(text.names(Key.RULES));
-            StudyReport report = new StudyReport(
-                    console, classPath, relative, undecided, namesRules, new StudyFiles(console, relative));
+            boolean namesRules = text.names(Key.RULES)
+                    && shards.map(ExperimentShards::namesRules).orElse(true);
+            Predicate<Key> names = key -> key == Key.RULES ? namesRules : text.names(key);
+            StudyReport report =
+                    new StudyReport(console, classPath, relative, undecided, names, new StudyFiles(console, relative));
             return shards.isPresent() ? merged(console, text, shards.get(), report) : whole(console, text, report);
         } catch (UncheckedIOException e) {
             throw new InputException(
@@ -157,53 +156,39 @@ public final class ExperimentCommand extends Question implements Shardable {
                 undecided == 0 ? List.of() : spec.findOption("--undecided").stringValues());
     }
 
-    /** Adds what the folder lacks. Where another Earshot made its runs and this one cannot, it reports what is there. */
+    /** Adds what the folder lacks. A complete study, and any that another Earshot began, is only reported. */
     private Answer whole(Console console, StudyText text, StudyReport report) throws InterruptedException {
         Path out = console.resolve(report.folder());
         boolean continues = !replaces && Origin.hasStudy(out);
-        Optional<StoredFolder> stored = Optional.empty();
         if (continues) {
             report.files().take();
-            stored = StoredFolder.read(console, classPath, text, out);
+            Optional<StoredFolder> stored = StoredFolder.read(console, classPath, text, out);
+            if (!Origin.isOfThisEarshot(out)) {
+                return stored.orElseThrow(() -> notContinued(report.folder())).reportOfOtherEarshot(console, report);
+            } else if (stored.filter(StoredFolder::needsNoRun).isPresent()) {
+                return stored.get()
+                        .report(
+                                console,
+                                report,
+                                (experiment, classes) ->
+                                        withOptions(repeatFolder(console, text).with(experiment, text, classes)));
+            }
         }
-        if (stored.isPresent() && stored.get().answers() && !stored.get().gainsByRuns()) {
-            return stored.get()
-                    .report(
-                            console,
-                            report,
-                            (experiment, classes) ->
-                                    withOptions(repeatFolder(console, text).with(experiment, text, classes)));
-        }
-        Optional<String> removed = continues ? Origin.removedBehaviour(out) : Optional.empty();
-        if (removed.isPresent()) {
-            return stored.orElseThrow(() -> new InputException("no run can be added to the study in " + report.folder()
-                            + ", so name another --out, or use --replace: " + removed.get()))
-                    .reportInstead(console, report, removed.get());
-        }
-        Experiment experiment;
-        try {
-            experiment = continues
-                    ? ExperimentLoader.continuing(console, classPath, text, report.folder())
-                    : ExperimentLoader.read(console, classPath, text);
-        } catch (BadExperimentException | InputException | CompilationException | ProtocolException e) {
-            // a value that the folder does not have may simply be wrong
-            return stored.filter(it -> it.answers() || (it.isUpgraded() && it.hasSameValues()))
-                    .orElseThrow(() -> e)
-                    .reportInstead(console, report, e.getMessage());
-        }
+        Experiment experiment = ExperimentLoader.read(console, classPath, text);
         if (!continues) {
             if (file != null) {
                 RepeatFolder.requireSameRules(console.resolve(file), experiment);
             }
             report.files().take();
         }
-        try {
-            return ran(console, experiment, text, report);
-        } catch (FolderRefusedException e) {
-            return stored.filter(StoredFolder::isUpgraded)
-                    .orElseThrow(() -> e)
-                    .reportInstead(console, report, e.reason());
-        }
+        return ran(console, experiment, text, report);
+    }
+
+    /** The folder of another Earshot has no run of this study. */
+    private static InputException notContinued(Path named) {
+        return new InputException(
+                "another Earshot began the study in " + named
+                        + ", so no run can be added to it, and its runs are not those of this study; give the name, seed and values of its experiment.txt, or name another --out, or use --replace");
     }
 
     private Answer ran(Console console, Experiment experiment, StudyText text, StudyReport report)

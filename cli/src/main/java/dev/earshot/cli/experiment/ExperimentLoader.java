@@ -16,7 +16,6 @@ import dev.earshot.experiments.RequiredKeys;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.experiments.WarmUpRule;
-import dev.earshot.experiments.latency.DelayFileRules;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
@@ -35,9 +34,9 @@ import org.jspecify.annotations.NullMarked;
 final class ExperimentLoader {
     private ExperimentLoader() {}
 
-    /** The experiment of a new study. */
+    /** The experiment of a study that is to get runs, whether its folder has some or not. */
     static Experiment read(Console console, ClassPathOption classPath, StudyText text) {
-        Experiment experiment = read(console, classPath, text, DelayFileRules.NEW_STUDY);
+        Experiment experiment = unchecked(console, classPath, text);
         RequiredKeys.check(experiment, text::names);
         return experiment;
     }
@@ -68,34 +67,8 @@ final class ExperimentLoader {
         return List.of(console.directory(), console.resolve(text.folder()));
     }
 
-    /** The experiment to run into the folder of a study, which keeps the defaults and delays that it was made with. */
-    static Experiment continuing(Console console, ClassPathOption classPath, StudyText text, Path folder) {
-        Path out = console.resolve(folder);
-        List<Map.Entry<Key, String>> kept = keptDefaults(out, text);
-        Experiment experiment = read(console, classPath, withDefaultsOf(out, text), DelayFileRules.STORED_STUDY);
-        if (!Origin.hasFilesOf(out, experiment)) {
-            // a file that the stored runs did not read gets the checks of a new study
-            experiment = read(console, classPath, withDefaultsOf(out, text), DelayFileRules.NEW_STUDY);
-        }
-        // further runs of the same timeouts keep the choices of the stored study
-        if (!Origin.has(out, Key.TIMEOUT, String.join(", ", experiment.axes().getOrDefault(Key.TIMEOUT, List.of())))) {
-            RequiredKeys.check(experiment, text::names);
-        }
-        for (Map.Entry<Key, String> former : kept) {
-            console.err()
-                    .println("note: the study in " + folder + " keeps "
-                            + former.getKey().word() + ": "
-                            + former.getValue()
-                            + ", with which it was made; another --out or --replace gets the default, "
-                            + former.getKey().byDefault());
-        }
-        return experiment;
-    }
-
-    private static Experiment read(Console console, ClassPathOption classPath, StudyText text, DelayFileRules rules) {
-        if (rules == DelayFileRules.NEW_STUDY) {
-            text.requireUnambiguousSources(console);
-        }
+    private static Experiment unchecked(Console console, ClassPathOption classPath, StudyText text) {
+        text.requireUnambiguousSources(console);
         List<String> code = new ArrayList<>(text.protocolNames());
         text.values(Experiment.SOURCES).forEach(value -> code.add(source(value, console)));
         ClassPath classes = classPath.including(console, code).get(console);
@@ -103,7 +76,7 @@ final class ExperimentLoader {
         Experiment experiment = Experiment.of(
                 text.entries(),
                 (name, n) -> protocolOfValue(name, n, classes),
-                new Models(classes.loader(), directories(console, text), rules));
+                new Models(classes.loader(), directories(console, text)));
         experiment
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(

@@ -24,8 +24,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The part of a study's results with which it can be repeated elsewhere: its files, and a script with its command. */
@@ -81,6 +83,26 @@ final class RepeatFolder {
             }
         } catch (IOException e) {
             throw new InputException(script + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the results have copies with the name of this file, and none with its content. */
+    static boolean differsFromCopy(Path file, Path results) {
+        if (!Files.isDirectory(results.resolve(NAME))) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(results.resolve(NAME))) {
+            List<Path> copies = files.filter(
+                            it -> Objects.equals(it.getFileName(), file.getFileName()) && Files.isRegularFile(it))
+                    .toList();
+            for (Path copy : copies) {
+                if (Files.mismatch(copy, file) < 0) {
+                    return false;
+                }
+            }
+            return !copies.isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the copies in " + results.resolve(NAME) + " cannot be read", e);
         }
     }
 

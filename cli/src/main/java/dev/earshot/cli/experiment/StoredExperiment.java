@@ -10,11 +10,13 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Models;
 import dev.earshot.experiments.SettingLine;
 import dev.earshot.specs.lockstep.Protocol;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,7 +51,6 @@ final class StoredExperiment {
                 text.entries(),
                 this::algorithm,
                 new Models(classes.loader(), ExperimentLoader.directories(console, text)));
-        experiment.changedSince(hashes).forEach(name -> doubts.add(changed(name)));
     }
 
     private static ClassPath classes(Console console, ClassPathOption classPath, StudyText text, List<String> doubts) {
@@ -89,7 +90,34 @@ final class StoredExperiment {
 
     /** Why the classes and files that are here may not be those of the runs; empty if they are. */
     Optional<String> doubt() {
-        return doubts.stream().findFirst();
+        return doubt(true);
+    }
+
+    private Optional<String> doubt(boolean comparesClasses) {
+        return Stream.concat(
+                        doubts.stream(),
+                        experiment.changedSince(hashes, comparesClasses).stream()
+                                .map(StoredExperiment::changed))
+                .findFirst();
+    }
+
+    /**
+     * The same for runs up to 0.9.0, whose hash of a policy or a model changes with Earshot. The copies of the sources in
+     * their folder stand in for it.
+     */
+    Optional<String> doubtByCopies(Path folder) {
+        return doubt(false)
+                .or(() -> classes.compiledSources().stream()
+                        .filter(source -> !uncompared().isEmpty() && RepeatFolder.differsFromCopy(source, folder))
+                        .map(source -> source.getFileName() + " differs from its copy in " + RepeatFolder.NAME)
+                        .findFirst());
+    }
+
+    /** The values whose classes are here, and of which such runs have no hash to compare with. */
+    List<String> uncompared() {
+        List<String> values = new ArrayList<>(experiment.changedSince(hashes, true));
+        values.removeAll(experiment.changedSince(hashes, false));
+        return values;
     }
 
     /** Why the runs cannot be made again with what is here, even by the Earshot that made them; empty if they can. */

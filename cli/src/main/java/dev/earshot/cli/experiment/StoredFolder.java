@@ -7,9 +7,9 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.StoredSummary;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
-import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.Summary;
 import dev.earshot.experiments.run.InstanceCsv;
+import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.Origin;
 import dev.earshot.experiments.run.Run;
 import dev.earshot.experiments.run.StoredStudy;
@@ -25,8 +25,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What the folder of a study answers without a run. Its figures do not depend on the Earshot that reads them; only
- * adding runs needs the behaviour that made the stored ones.
+ * What the folder of a study answers without a run. Its figures do not depend on the Earshot that reads them. Only
+ * the Earshot that made the runs adds further ones.
  */
 @NullMarked
 final class StoredFolder {
@@ -94,54 +94,32 @@ final class StoredFolder {
                                 .sum());
     }
 
-    /** Whether the stored runs answer the study, for the classes and files that are here. */
-    boolean answers() {
+    /**
+     * Whether the runs of this Earshot answer the study, for the classes and files that are here. A study that was stopped
+     * before its report goes on, since that shows a run.
+     */
+    boolean needsNoRun() {
         return isComplete
                 && study.hasSameValues()
                 && !lacksRows
-                && inputs.doubt().isEmpty();
+                && inputs.doubt().isEmpty()
+                && (earlier.isPresent() || inputs.obstacle().isPresent());
     }
 
     /**
-     * Whether the Earshot that made the runs is here, and could add to their report: the counterexample, which no
-     * folder keeps, or the picture of a run.
-     */
-    boolean gainsByRuns() {
-        return !isUpgraded
-                && (summary.broken()
-                                .filter(run -> !summary.experiment()
-                                        .settings()
-                                        .get(run.setting())
-                                        .workload()
-                                        .real())
-                                .isPresent()
-                        || ExperimentReport.lacksPicture(summary, folder));
-    }
-
-    /** Whether another Earshot made the runs. */
-    boolean isUpgraded() {
-        return isUpgraded;
-    }
-
-    /** Whether the study has just the values that the folder was filled with. */
-    boolean hasSameValues() {
-        return study.hasSameValues();
-    }
-
-    /**
-     * Reports the runs of a folder that {@link #answers}.
+     * Reports the runs of a folder that {@link #needsNoRun}.
      *
      * @param copies replace the earlier ones only if all the code and files that made the runs are here
      */
     Answer report(Console console, StudyReport report, BiFunction<Experiment, ClassPath, RepeatFolder> copies) {
-        if (!isUpgraded && inputs.obstacle().isEmpty()) {
+        if (inputs.obstacle().isEmpty()) {
             copies.apply(inputs.experiment(), inputs.classes()).write(folder, StudyReport.version());
         }
         return report(console, report, List.of());
     }
 
-    /** Reports the runs, with what they leave open and why this Earshot cannot add it. */
-    Answer reportInstead(Console console, StudyReport report, String obstacle) {
+    /** Reports the runs of another Earshot, with what they leave open. */
+    Answer reportOfOtherEarshot(Console console, StudyReport report) {
         List<String> lacking = new ArrayList<>();
         if (!isComplete) {
             lacking.add("the folder lacks runs of this study");
@@ -151,10 +129,20 @@ final class StoredFolder {
         } else if (isComplete && lacksRows) {
             lacking.add(InstanceCsv.FILE + " lacks the rows of some runs");
         }
-        inputs.doubt().ifPresent(doubt -> lacking.add("the runs may be of other classes or files, since " + doubt));
+        boolean hasHashes = summary.settings().stream()
+                .flatMap(it -> it.runs().stream())
+                .anyMatch(run -> !Double.isNaN(run.measured().get(Metric.LENGTH)));
+        if (!hasHashes && !inputs.uncompared().isEmpty()) {
+            console.err()
+                    .println("note: runs up to 0.9.0 have no hash that tells whether "
+                            + String.join(" or ", inputs.uncompared())
+                            + " has changed; the figures are those of the classes of that time");
+        }
+        (hasHashes ? inputs.doubt() : inputs.doubtByCopies(folder))
+                .ifPresent(doubt -> lacking.add("the runs may be of other classes or files, since " + doubt));
         if (!lacking.isEmpty()) {
-            lacking.add("this Earshot cannot go on with them, so finish with the release that made them, or use"
-                    + " --replace" + (inputs.doubt().equals(Optional.of(obstacle)) ? "" : ": " + obstacle));
+            lacking.add(
+                    "only the Earshot that made the runs adds to them, so finish with that release, or use --replace");
         }
         return report(console, report, lacking);
     }

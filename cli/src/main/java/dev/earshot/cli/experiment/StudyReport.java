@@ -6,11 +6,13 @@ import dev.earshot.cli.options.Version;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.StoredSummary;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.report.ExperimentReport;
 import dev.earshot.experiments.report.Summary;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param folder as the user named it
  * @param undecided the fraction of the instances of a setting that may be undecided
- * @param namesRules whether the study names its rules, without which its timeouts are compared with no others
+ * @param names whether the study names a key
  */
 @NullMarked
 record StudyReport(
@@ -26,7 +28,7 @@ record StudyReport(
         ClassPathOption classPath,
         Path folder,
         double undecided,
-        boolean namesRules,
+        Predicate<Key> names,
         StudyFiles files) {
     /** The version of this Earshot. */
     static String version() {
@@ -34,7 +36,8 @@ record StudyReport(
     }
 
     /** @param environment the release, the machine and the files that made the runs */
-    Answer write(Summary summary, Map<String, String> environment) {
+    Answer write(Summary runs, Map<String, String> environment) {
+        Summary summary = runs.naming(names);
         Path out = console.resolve(folder);
         ExperimentReport.write(summary, out, environment, files::claimPlot);
         Answer answer = answer(summary, Optional.of(folder), environment);
@@ -45,11 +48,11 @@ record StudyReport(
 
     /** The same answer, without files. */
     Answer unwritten(Summary summary, Map<String, String> environment) {
-        return answer(summary, Optional.empty(), environment);
+        return answer(summary.naming(names), Optional.empty(), environment);
     }
 
     private Answer answer(Summary summary, Optional<Path> written, Map<String, String> environment) {
-        return new ExperimentAnswer(summary, undecided, written, environment, namesRules)
+        return new ExperimentAnswer(summary, undecided, written, environment, names)
                 .answer(ExperimentCommand.kept(classPath, console, summary));
     }
 }

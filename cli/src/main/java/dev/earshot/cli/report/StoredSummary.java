@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param environment the release, the machine and the files that made the runs
  * @param lacking what the runs left open
  * @param namesRules whether the study named its rules; null up to 0.9.0
+ * @param namesWarmUp the same for its warm-up; null up to 0.10.0
+ * @param goal null in releases that had none
  */
 @NullMarked
 public record StoredSummary(
@@ -29,7 +31,9 @@ public record StoredSummary(
         List<Cell> cells,
         Map<String, String> environment,
         List<String> lacking,
-        @Nullable Boolean namesRules) {
+        @Nullable Boolean namesRules,
+        @Nullable Boolean namesWarmUp,
+        @Nullable String goal) {
     /** Its name in the folder of a study. */
     public static final String FILE = "summary.json";
 

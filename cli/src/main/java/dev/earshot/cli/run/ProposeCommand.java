@@ -138,7 +138,8 @@ public final class ProposeCommand extends Question {
                     tally,
                     console.clock().getAsLong() - start,
                     "in '" + group.name() + "', from number " + first,
-                    List.of());
+                    List.of(),
+                    Optional.empty());
             if (results.different != null) {
                 return ran.disagreed(results.different);
             }

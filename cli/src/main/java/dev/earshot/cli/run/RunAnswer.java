@@ -44,6 +44,7 @@ import java.util.stream.Collectors;
  * @param nanos how long it took
  * @param where what ran it, as in "on Akka"
  * @param why why an instance was not decided, if that is known
+ * @param unreached what came after the run had ended
  */
 record RunAnswer<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
@@ -52,7 +53,8 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         InstanceCounts tally,
         long nanos,
         String where,
-        List<String> why) {
+        List<String> why,
+        Optional<String> unreached) {
     /**
      * No claim was false; undecided if some instance was not decided in time.
      *
@@ -81,6 +83,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                             : " timed out before every process had decided\n"));
             why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
+        unreached.ifPresent(line -> text.append("  undecided: ").append(line).append('\n'));
         if (tally.isStuck()) {
             text.append("  a process was still running its code " + RunCommand.PATIENCE.toSeconds()
                     + " s after it was told to stop; check for an endless loop\n");
@@ -89,7 +92,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         return accounted(
                 facts,
                 new Answer(
-                        undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
+                        undecided > 0 || unreached.isPresent() ? Exit.UNDECIDED : Exit.HOLDS,
                         text.toString(),
                         data(facts, Optional.empty()),
                         summary(0)));
@@ -289,6 +292,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         if (!why.isEmpty()) {
             data.put("whyUndecided", why);
         }
+        unreached.ifPresent(line -> data.put("unanswered", List.of(line)));
         data.put("refutation", refutation.orElse(null));
         return data;
     }

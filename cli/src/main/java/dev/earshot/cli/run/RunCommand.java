@@ -126,13 +126,9 @@ public final class RunCommand extends Question {
         List<Object> values = options.values(algorithm, group.n);
         long start = console.clock().getAsLong();
         InstanceCounts tally = new InstanceCounts();
-        long nanos;
-        if (processes) {
-            nanos = onProcesses(console, setting, values, tally);
-        } else {
-            inThisJvm(console, setting, values, tally);
-            nanos = console.clock().getAsLong() - start;
-        }
+        long length =
+                processes ? onProcesses(console, setting, values, tally) : inThisJvm(console, setting, values, tally);
+        long nanos = processes ? length : console.clock().getAsLong() - start;
         tally.unexpected().ifPresent(bug -> {
             if (bug instanceof ProtocolException claim) {
                 throw claim;
@@ -149,7 +145,10 @@ public final class RunCommand extends Question {
                         tally,
                         nanos,
                         processes ? "on " + Words.count(group.n, "JVM") : "on Akka",
-                        tally.whyUndecided(setting)));
+                        tally.whyUndecided(setting),
+                        tally.decided() < instances
+                                ? Optional.empty()
+                                : UnmetEvent.line(setting::value, setting.traces(), List.of(length))));
     }
 
     private static LongUnaryOperator deadline(Setting setting) {
@@ -188,7 +187,8 @@ public final class RunCommand extends Question {
         }
     }
 
-    private void inThisJvm(Console console, Setting setting, List<Object> values, InstanceCounts tally)
+    /** Gives how long the instances took, from when the faults began. */
+    private long inThisJvm(Console console, Setting setting, List<Object> values, InstanceCounts tally)
             throws InterruptedException {
         if (options.synchronous) {
             Runnable undo = ProtocolOutput.divertRuns(ProtocolOutput.NOWHERE);
@@ -200,7 +200,9 @@ public final class RunCommand extends Question {
         }
         FaultyGroup faulty = FaultyGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight));
         Runnable undo = ProtocolOutput.divertRuns(prints(console)::print);
+        long length;
         try {
+            long start = console.clock().getAsLong();
             faulty.begin();
             // a process whose code threw may be waited for without end
             new Proposer(
@@ -211,6 +213,7 @@ public final class RunCommand extends Question {
                             deadline(setting),
                             () -> isInterrupted() || faulty.group().hasFailed())
                     .run(tally, console);
+            length = console.clock().getAsLong() - start;
         } finally {
             stop(faulty, tally);
             undo.run();
@@ -218,6 +221,7 @@ public final class RunCommand extends Question {
         tally.down(faulty.crashed());
         // when it has stopped all has been looked at
         tally.looked(faulty.group().looked());
+        return length;
     }
 
     /** Stops the group, or leaves it to the end of this process where code of a round does not terminate. */

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * The result of simulated runs.
  *
  * @param why why the first undecided run was not decided
- * @param unreached what came after every run had ended
+ * @param unreached what came after some run had ended
  */
 record SimulateAnswer<P extends RoundProcess<?, ?>>(
         Simulated<P> all, Setting setting, List<String> why, Optional<String> unreached) {

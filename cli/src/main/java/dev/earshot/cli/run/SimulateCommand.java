@@ -268,7 +268,7 @@ public final class SimulateCommand extends Question implements Shardable {
         Protocol<P> algorithm = all.protocol();
         ToldResultsGap.note(console, algorithm);
         // a search has chosen the faults itself
-        Optional<String> unreached = worst ? Optional.empty() : all.unreached(setting.texts()::get);
+        Optional<String> unreached = worst ? Optional.empty() : all.unreached(setting::value, setting.traces());
         SimulateAnswer<P> found = new SimulateAnswer<>(all, setting, whyUndecided(setting, all), unreached);
         RunRecord record = all.first().episode().record();
         Optional<SingleInstance<P>> failing = all.failing();

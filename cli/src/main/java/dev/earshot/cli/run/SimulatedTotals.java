@@ -3,14 +3,13 @@ package dev.earshot.cli.run;
 import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Words;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.NamedTimes;
+import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.ToldResults;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.runtime.monitor.Looked;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,19 +110,13 @@ class SimulatedTotals {
                 + (runs > 1 ? "; the first has seed " + (seed + firstUndecided) : "") + "\n";
     }
 
-    /** The line on a fault or change that came after every run had ended; empty if there is none. */
-    Optional<String> unreached(Function<Key, String> options) {
+    /** The line on an {@link UnmetEvent}; empty if there is none. */
+    Optional<String> unreached(Function<Key, String> options, List<SettingTraits.Trace> traces) {
         if (decided() < runs || runs == 0) {
             // an undecided run has waited beyond every time that is named
             return Optional.empty();
         }
-        long longest = Collections.max(times);
-        return NamedTimes.of(options)
-                .unreached(times.stream().mapToDouble(Long::doubleValue).toArray(), 1)
-                .map(event ->
-                        (runs == 1 ? "the run" : "all runs") + " ended by " + millis(longest) + ", too early for '"
-                                + event.value() + "'; a run must last longer than " + event.time()
-                                + ", so name an earlier time, or give an experiment such a duration");
+        return UnmetEvent.line(options, traces, times);
     }
 
     /** The note on the runs that broke an assumption; empty if none did. */

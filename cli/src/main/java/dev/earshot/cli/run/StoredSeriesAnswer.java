@@ -66,7 +66,8 @@ record StoredSeriesAnswer(
         List<String> lines = new ArrayList<>(all.lines());
         lines.add(Words.held(all.looked(), "run"));
         Optional<String> unreached = all.unreached(
-                key -> key == Key.N ? String.valueOf(n) : SettingOptions.isOption(key) ? option(key) : key.byDefault());
+                key -> key == Key.N ? String.valueOf(n) : SettingOptions.isOption(key) ? option(key) : key.byDefault(),
+                List.of());
         unreached.ifPresent(line -> {
             lines.add("undecided: " + line);
             data.put("unanswered", List.of(line));

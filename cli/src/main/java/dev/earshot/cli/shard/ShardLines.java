@@ -18,7 +18,7 @@ final class ShardLines {
     static final String FORMAT = "earshot-shard/";
 
     /** The newest version. In version 1 experiments have no histograms and no rows, and 2 counts no told results. */
-    static final int VERSION = 6;
+    static final int VERSION = 7;
 
     static final String FIRST_LINE = FORMAT + VERSION;
 

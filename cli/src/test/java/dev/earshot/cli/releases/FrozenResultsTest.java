@@ -57,7 +57,7 @@ class FrozenResultsTest {
     Path folder;
 
     private CommandResult experiment(String out, int repetitions) {
-        // a new study of several timeouts must name its rules, and a stored one keeps its own
+        // a new study that ranks must name its rules and its warm-up, and a stored one keeps its own
         List<Object> words = new ArrayList<>(List.of(
                 "experiment",
                 FrozenRelease.SECOND.file("experiment.yaml"),
@@ -65,7 +65,7 @@ class FrozenResultsTest {
                 "--out",
                 out));
         if (!Files.exists(folder.resolve(out))) {
-            words.add("--set=rules=default");
+            words.addAll(List.of("--set=rules=default", "--set=warm-up=none"));
         }
         return CommandResult.in(folder, words.toArray());
     }
@@ -118,12 +118,12 @@ class FrozenResultsTest {
 
     @ParameterizedTest
     @EnumSource(to = "THIRD")
-    void a_folder_under_removed_rules_is_not_continued_and_keeps_its_runs(FrozenRelease release) throws IOException {
+    void a_folder_of_another_release_is_not_continued_and_keeps_its_runs(FrozenRelease release) throws IOException {
         Path old = release.copy("experiment", folder);
 
         CommandResult ran = experiment("experiment", 8);
 
-        assertThat(ran.out()).contains("the rules 0.5 were removed", " runs=12 ");
+        assertThat(ran.out()).contains("only the Earshot that made the runs adds to them", " runs=12 ");
         assertThat(ran.exit()).isEqualTo(2);
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(release.file("experiment/runs.csv"));
         assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(release.file("experiment/experiment.txt"));

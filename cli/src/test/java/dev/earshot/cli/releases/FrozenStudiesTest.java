@@ -18,11 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A study that a release began goes on only if today's runtime still has its rules, and repeats its runs. Otherwise it
- * reports the runs that it has, and keeps them.
- */
+/** A study that a release began is reported with the runs that it has, keeps them, and gets no further ones. */
 class FrozenStudiesTest {
+    private static final String NO_MORE = "only the Earshot that made the runs adds to them";
     private static final String CHANGED = "the rules 0.8 act differently since 0.11.0";
     private static final String REMOVED = "the rules default@0.10 were removed in 0.11.0; use default";
 
@@ -106,7 +104,7 @@ class FrozenStudiesTest {
         CommandResult reported = extend(release, study);
 
         assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
-        assertThat(reported.out()).contains(" removed in 0.10.0", "RESULT runs=");
+        assertThat(reported.out()).contains(NO_MORE, "RESULT runs=");
         assertHasRuns(frozen(release, study, "begun/runs.csv"));
     }
 
@@ -128,18 +126,17 @@ class FrozenStudiesTest {
         assertHasRuns(frozen(release, study, "begun/runs.csv"));
     }
 
-    static Stream<Arguments> studiesUnderChangedRules() {
+    static Stream<Arguments> recentStudies() {
         return Stream.concat(
-                Stream.of("outage", "saturated", "measured")
-                        .map(study -> Arguments.of(FrozenRelease.NINTH, study, CHANGED)),
-                Stream.of("crash", "own", "until").map(study -> Arguments.of(FrozenRelease.ELEVENTH, study, REMOVED)));
+                Stream.of("outage", "saturated", "measured").map(study -> Arguments.of(FrozenRelease.NINTH, study)),
+                Stream.of("crash", "own", "until", "measures")
+                        .map(study -> Arguments.of(FrozenRelease.ELEVENTH, study)));
     }
 
     @Tag("medium")
     @ParameterizedTest
-    @MethodSource("studiesUnderChangedRules")
-    void a_folder_under_rules_that_have_changed_gets_no_new_run(FrozenRelease release, String study, String why)
-            throws IOException {
+    @MethodSource("recentStudies")
+    void a_folder_of_a_recent_release_gets_no_new_run(FrozenRelease release, String study) throws IOException {
         Path copy = release.copy("studies/" + study, folder);
 
         CommandResult more = CommandResult.in(
@@ -151,7 +148,7 @@ class FrozenStudiesTest {
                 "--set=repetitions=99");
 
         assertThat(more.exit()).as(more.out() + more.err()).isEqualTo(2);
-        assertThat(more.out()).contains(why, "RESULT runs=");
+        assertThat(more.out()).contains(NO_MORE, "RESULT runs=");
         assertKeepsItsRows(release, study, copy);
     }
 
@@ -189,7 +186,7 @@ class FrozenStudiesTest {
     void shards_under_rules_that_have_changed_merge_whole_and_get_no_new_run(String study) throws IOException {
         merge(FrozenRelease.NINTH, study);
 
-        assertThat(extend(FrozenRelease.NINTH, study).out()).contains(CHANGED);
+        assertThat(extend(FrozenRelease.NINTH, study).out()).contains(NO_MORE);
         assertHasRuns(frozen(FrozenRelease.NINTH, study, "begun/runs.csv"));
     }
 
@@ -224,7 +221,7 @@ class FrozenStudiesTest {
         CommandResult reported = extend(release, "interrupted");
 
         assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
-        assertThat(reported.out()).contains(release == FrozenRelease.ELEVENTH ? REMOVED : CHANGED, "RESULT runs=");
+        assertThat(reported.out()).contains(NO_MORE, "RESULT runs=");
         assertThat(folder.resolve("begun/runs.log"))
                 .hasSameBinaryContentAs(frozen(release, "interrupted", "begun/runs.log"));
     }
@@ -238,28 +235,9 @@ class FrozenStudiesTest {
         CommandResult reported = extend(release, "interrupted");
 
         assertThat(reported.exit()).as(reported.out() + reported.err()).isEqualTo(2);
-        assertThat(reported.out()).contains(" removed in 0.10.0", "RESULT runs=");
+        assertThat(reported.out()).contains(NO_MORE, "RESULT runs=");
         assertThat(folder.resolve("begun/runs.log"))
                 .hasSameBinaryContentAs(frozen(release, "interrupted", "begun/runs.log"));
-    }
-
-    @Tag("medium")
-    @Test
-    void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
-        Path study = FrozenRelease.ELEVENTH.copy("studies/measures", folder);
-        Path runs = study.resolve("begun/runs.csv");
-        // the last run has one mistake more
-        String changed = Files.readString(runs).replaceFirst("events 2/40(.*\n)\\z", "events 3/40$1");
-        Files.writeString(runs, changed);
-
-        CommandResult ran =
-                CommandResult.in(study, "experiment", "experiment.yaml", "--out=begun", "--set=repetitions=6");
-
-        assertThat(ran.out()).contains(" in the folder of results is not what it is", " runs=8 ");
-        assertThat(ran.exit()).isEqualTo(2);
-        assertThat(runs).hasContent(changed);
-        assertThat(runs.resolveSibling("experiment.txt"))
-                .hasSameBinaryContentAs(frozen(FrozenRelease.ELEVENTH, "measures", "begun/experiment.txt"));
     }
 
     @Test
@@ -320,7 +298,7 @@ class FrozenStudiesTest {
                 "--set=rows=instances",
                 "--set=repetitions=2");
 
-        assertThat(reopened.out()).contains("the rules 0.5 were removed", "RESULT runs=8 ");
+        assertThat(reopened.out()).contains(NO_MORE, "RESULT runs=8 ");
         assertHasRuns(FrozenRelease.SIXTH.file("shards/misread/runs.csv"));
     }
 

@@ -180,12 +180,10 @@ class OtherRuntimeTest {
         }
         assertHasFiguresOf(stored.resolve("runs.csv"), reported);
         assertHasSummary(stored.resolve("summary.json"), reported);
-        // up to 0.9.0 the hash of a policy covers classes of Earshot, so it cannot show that the policy is the same
-        boolean hasDoubtfulPolicy = !study.startsWith(RELEASES.resolve("0.10.0"))
-                && Files.readString(stored.resolve("experiment.txt")).contains("content of class:");
+
         assertThat(reported.at("/experiment/lacking").isMissingNode())
                 .as(reported.at("/experiment/lacking").toString())
-                .isEqualTo(!hasDoubtfulPolicy);
+                .isTrue();
     }
 
     private static void copy(Path from, Path to) throws IOException {

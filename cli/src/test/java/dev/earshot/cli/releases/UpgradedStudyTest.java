@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What becomes of a stored study in an Earshot whose runs come out differently. */
 @Tag("medium")
 class UpgradedStudyTest {
-    private static final String CANNOT_GO_ON = "undecided: this Earshot cannot go on with them, so finish with the"
-            + " release that made them, or use --replace: ";
+    private static final String CANNOT_GO_ON =
+            "undecided: only the Earshot that made the runs adds to them, so finish with that release, or use --replace\n";
 
     private static AlteredEarshot altered;
 
@@ -147,7 +147,7 @@ class UpgradedStudyTest {
         CommandResult more = reopen("--set=repetitions=4");
 
         assertThat(more.out())
-                .contains("undecided: the folder lacks runs of this study\n", CANNOT_GO_ON + "run ", "RESULT runs=6 ");
+                .contains("undecided: the folder lacks runs of this study\n", CANNOT_GO_ON, "RESULT runs=6 ");
         assertThat(more.exit()).isEqualTo(2);
         assertThat(study.resolve("begun/report.html")).content().contains("the folder lacks runs of this study");
         assertKeeps("runs.csv", "instances.csv", "experiment.txt");
@@ -155,16 +155,18 @@ class UpgradedStudyTest {
     }
 
     @Test
-    void they_are_added_where_the_stored_runs_repeat() throws IOException {
-        study = FrozenRelease.ELEVENTH.copy("studies/measures", folder);
-        List<String> released = Files.readAllLines(study.resolve("begun/runs.csv"));
+    void a_study_of_0_9_0_with_a_policy_of_its_own_is_not_run_again_and_an_edit_is_noticed() throws IOException {
+        copy("own");
 
-        CommandResult more = CommandResult.in(study, command("--set=repetitions=6"));
+        CommandResult opened = CommandResult.in(study, command());
+        edit("Growing.java", text -> text.replace("1 +", "7 +"));
+        CommandResult edited = CommandResult.in(study, command());
 
-        assertThat(more.exit()).as(more.out() + more.err()).isZero();
-        assertThat(Files.readAllLines(study.resolve("begun/runs.csv")))
-                .hasSize(1 + 12)
-                .containsAll(released);
+        assertThat(opened.exit()).as(opened.out()).isZero();
+        assertThat(edited.out()).contains("since Growing.java differs from its copy in repeat\n");
+        assertThat(edited.exit()).isEqualTo(2);
+        assertThat(study.resolve("begun/summary.json")).content().contains("\"earshot\" : \"0.9.0\"");
+        assertKeeps("runs.csv", "instances.csv", "experiment.txt", "repeat/run.sh", "repeat/Growing.java");
     }
 
     @ParameterizedTest
@@ -183,11 +185,12 @@ class UpgradedStudyTest {
 
     @Test
     void no_value_is_ranked_beside_one_without_runs() throws Exception {
-        make("until", "--set=loss=0,0.1,0.2");
-        assertThat(reopen("--set=loss=0,0.1,0.2").out()).contains("lowest mean latency: loss=0");
+        String[] keys = {"--set=loss=0,0.1,0.2", "--set=rules=default", "--set=warm-up=none"};
+        make("until", keys);
+        assertThat(reopen(keys).out()).contains("lowest mean latency: loss=0");
         edit("begun/runs.csv", text -> text.replaceAll("(?m)^0,.*\n", ""));
 
-        CommandResult partial = reopen("--set=loss=0,0.1,0.2");
+        CommandResult partial = reopen(keys);
 
         assertThat(partial.out()).contains(" settings=2 ").doesNotContain("lowest");
         assertThat(partial.exit()).isEqualTo(2);
@@ -195,12 +198,13 @@ class UpgradedStudyTest {
     }
 
     @Test
-    void a_new_value_that_is_wrong_is_an_error() throws Exception {
-        make("until");
+    void a_new_value_that_is_wrong_changes_no_file_either() throws Exception {
+        copy("until");
 
         CommandResult wrong = reopen("--set=loss=0,0.2,banana");
 
-        assertThat(wrong.exit()).isEqualTo(3);
+        assertThat(wrong.out()).contains("the folder was filled with other values");
+        assertThat(wrong.exit()).isEqualTo(2);
         assertKeeps("runs.csv", "experiment.txt", "summary.json");
     }
 

@@ -21,6 +21,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -43,14 +44,14 @@ public final class DelayFile {
      *
      * @param summary what was read, in one line, as in {@code 5 × 5, one way, 0.4 to 161 ms}
      * @param options that give these delays, with what was inferred, as in {@code ms, one way, column rtt}
-     * @param lastChange the nanoseconds for which a run must last to meet all of a trace; 0 if there is no such time, or an
-     *     option says where runs start
+     * @param changes of a trace; empty if its delay never changes, or an option says where runs start
      * @param lostProbes why a network without losses must not use these delays; empty if it may
      */
-    public record Reading(Links links, String summary, String options, long lastChange, Optional<String> lostProbes) {
+    public record Reading(
+            Links links, String summary, String options, Optional<TraceChanges> changes, Optional<String> lostProbes) {
         /** Of delays that follow no clock, and lack no probe. */
         public Reading(Links links, String summary, String options) {
-            this(links, summary, options, 0, Optional.empty());
+            this(links, summary, options, Optional.empty(), Optional.empty());
         }
     }
 
@@ -79,6 +80,16 @@ public final class DelayFile {
                                 .isEmpty()
                 ? text.substring(0, text.lastIndexOf(')')) + ", one way)"
                 : text;
+    }
+
+    /** What the options of a text that {@link #isNamedBy names a file} say of its delays. */
+    public static Set<DelayTrait> traits(String text) {
+        try {
+            return DelayFileOptions.of(text, DelayFileRules.UNPARSED).traits();
+        } catch (IllegalArgumentException e) {
+            // a stored study may have an option that this Earshot does not know
+            return Set.of(DelayTrait.LONG_TAIL);
+        }
     }
 
     /** Checks the options and the limits, and reads no delay yet. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -326,7 +327,7 @@ final class DelayFileOptions {
                         .map(option ->
                                 (option.getKey().isLabelled() ? option.getKey().word() + " " : "") + option.getValue())
                         .collect(Collectors.joining(", ")),
-                0,
+                Optional.empty(),
                 losses.map(why -> file + " can mean two things: " + why));
     }
 
@@ -352,6 +353,25 @@ final class DelayFileOptions {
                 + " to lose as many, or add the option 'lost ignored'");
     }
 
+    Set<DelayTrait> traits() {
+        Set<DelayTrait> traits = EnumSet.of(matrix ? DelayTrait.MATRIX : DelayTrait.LONG_TAIL);
+        if (sigma() > 0) {
+            traits.add(DelayTrait.LONG_TAIL);
+        }
+        if (trace) {
+            traits.add(DelayTrait.TRACE);
+        }
+        if (trace && !isTimed()) {
+            traits.add(DelayTrait.BY_ROWS);
+        }
+        if (startsAtRandom()) {
+            traits.add(DelayTrait.RANDOM_START);
+        } else if (trace && !saysWhereRunsStart()) {
+            traits.add(DelayTrait.WHOLE_TRACE);
+        }
+        return traits;
+    }
+
     boolean isMatrix() {
         return matrix;
     }
@@ -360,14 +380,22 @@ final class DelayFileOptions {
         return trace;
     }
 
-    /** Whether the trace is replayed by its clock, and not row by row. */
+    /** Whether an option says when the rows were measured, as a trace must. */
     boolean isTimed() {
         return time().isPresent() || values.containsKey(Name.EVERY);
     }
 
-    /** Whether it is a trace, and no option says if its rows have times. */
-    boolean leavesClockOpen() {
-        return trace && !values.containsKey(Name.TIME) && !values.containsKey(Name.EVERY);
+    /**
+     * Refuses a trace that does not say when its rows were measured.
+     *
+     * @param times the column that may have the times
+     */
+    void requireClock(Optional<String> times) {
+        if (trace && !isTimed()) {
+            throw new IllegalArgumentException("a trace is replayed by its clock, so say when the rows of " + file
+                    + " were measured: add the option 'time " + times.orElse("COLUMN")
+                    + "' or their interval, as in 'every 1s'; to draw them at random, use measured(…)");
+        }
     }
 
     /** The column of times. */

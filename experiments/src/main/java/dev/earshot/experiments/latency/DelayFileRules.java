@@ -4,7 +4,7 @@ package dev.earshot.experiments.latency;
 public enum DelayFileRules {
     /** For new runs: a file that may be something else than delays is refused. */
     NEW_STUDY,
-    /** For stored runs: the same delays, but a file is not refused for a doubt. */
+    /** For a file that has been checked already: the same delays, but it is not refused for a doubt. */
     STORED_STUDY,
     /** For the report of stored runs: a file is only hashed, and gives no delays. */
     UNPARSED

@@ -144,12 +144,11 @@ final class DelayListReader {
                 row -> {},
                 line -> {});
         HistogramDoubts.ofSamples(columns, options, column, order, IntStream.range(0, columns.width()));
-        if (options.leavesClockOpen()) {
-            new DelayColumnChooser(columns)
-                    .possibleTimes(column)
-                    .ifPresent(found -> options.doubt(DelaySamples.doubtAboutTimes(columns.option(found))));
+        if (options.isTrace()) {
+            options.requireClock(
+                    new DelayColumnChooser(columns).possibleTimes(column).map(columns::option));
         }
-        return options.reading(samples.links(options), summary(""));
+        return options.reading(samples.links(), summary(""));
     }
 
     private DelayFile.Reading timed(Optional<Integer> times) {

@@ -1,6 +1,5 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import java.util.Arrays;
 
@@ -28,26 +27,14 @@ final class DelaySamples {
         return count;
     }
 
-    /** The doubt about a trace that has this column, and is not told whether it is a clock. */
-    static String doubtAboutTimes(String column) {
-        return "column " + column + " may have the times of its rows; add the option 'time " + column
-                + "' or 'every 1s' to replay by the clock, or 'time none' to give each message the next row";
-    }
-
-    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does, or replays a trace on each link. */
-    Links links(DelayFileOptions options) {
+    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does. */
+    Links links() {
         if (count == 0) {
             throw new IllegalArgumentException(file + " has no delays");
         }
         long[] all = count < nanos.length / 2 ? Arrays.copyOf(nanos, count) : nanos;
         int size = count;
-        if (options.isTrace()) {
-            boolean anywhere = options.startsAtRandom();
-            return Links.all(Delay.perLink(link -> {
-                long[] next = {anywhere ? link.random().nextInt(size) : 0};
-                return random -> all[(int) (next[0]++ % size)];
-            }));
-        }
+
         return Links.all(random -> all[random.nextInt(size)]);
     }
 }

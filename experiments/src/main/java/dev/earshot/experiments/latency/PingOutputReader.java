@@ -305,9 +305,7 @@ final class PingOutputReader {
                         ? ""
                         : "; " + LabelMatcher.count(leftOut, "other line") + " left out, from line " + firstUnread
                                 + " on");
-        if (options.leavesClockOpen() && hasTimestamps) {
-            options.doubt(DelaySamples.doubtAboutTimes("1"));
-        }
-        return clock.map(it -> it.reading(summary)).orElseGet(() -> options.reading(samples.links(options), summary));
+        options.requireClock(Optional.of("1").filter(any -> hasTimestamps));
+        return clock.map(it -> it.reading(summary)).orElseGet(() -> options.reading(samples.links(), summary));
     }
 }

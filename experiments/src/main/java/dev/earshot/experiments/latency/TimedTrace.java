@@ -5,7 +5,10 @@ import dev.earshot.runtime.faults.Links;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -86,16 +89,18 @@ final class TimedTrace {
                         reading.links(),
                         reading.summary(),
                         reading.options(),
-                        lastChange(starts, inForce),
+                        changes(starts, inForce, period),
                         reading.lostProbes());
     }
 
-    private static long lastChange(long[] starts, long[] inForce) {
-        int step = starts.length - 1;
-        while (step > 0 && inForce[step] == inForce[step - 1]) {
-            step--;
-        }
-        return starts[step] - starts[0];
+    private static Optional<TraceChanges> changes(long[] starts, long[] inForce, long period) {
+        LongSummaryStatistics times = IntStream.range(1, starts.length)
+                .filter(step -> inForce[step] != inForce[step - 1])
+                .mapToLong(step -> starts[step] - starts[0])
+                .summaryStatistics();
+        return times.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(new TraceChanges(times.getMin(), times.getMax(), period));
     }
 
     private long[] distinctTimes() {

@@ -1,7 +1,8 @@
 package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.NamedTimes;
+import dev.earshot.experiments.Learning;
+import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -49,7 +51,7 @@ public final class ComparedRuns {
     private final Optional<PooledLatencies> gaps;
     private final SettingMeasures measures;
     private final Optional<Shortfall> shortfall;
-    private final boolean hasLengths;
+    private final Map<List<String>, SettingTraits> traits = new LinkedHashMap<>();
     private final boolean mayStall;
     private final long watched;
     private final FinishedRuns finished;
@@ -75,13 +77,14 @@ public final class ComparedRuns {
         /** The values of all keys, for each setting whose runs are taken together. */
         private final Map<List<String>, Shortfall.Finder> settings = new LinkedHashMap<>();
 
-        private boolean hasLengths;
-
         /** @param part the part of its instances that the run decided */
         void add(Run run, List<String> texts, double part) {
-            settings.computeIfAbsent(texts, any -> new Shortfall.Finder(NamedTimes.of(key -> texts.get(key.ordinal()))))
+            settings.computeIfAbsent(
+                            texts,
+                            any -> new Shortfall.Finder(
+                                    values(texts), run.measured().traits(values(texts))))
                     .add(run.measured());
-            hasLengths |= !Double.isNaN(run.measured().get(Metric.LENGTH));
+
             latencies.add(run.measured().get(Metric.LATENCY));
             withinRuns.add(run.measured().get(Metric.LATENCY_P99));
             decided.add(part);
@@ -119,7 +122,7 @@ public final class ComparedRuns {
         this.watched = runs.watched;
         this.finished = runs.finished;
         this.lacksHistograms = runs.instances.lacksHistograms();
-        this.hasLengths = runs.hasLengths;
+        runs.settings.forEach((texts, finder) -> traits.put(texts, finder.traits()));
         boolean isUnmeasured =
                 runs.instances.anyFinishedWithinWarmUp() || (pool.isEmpty() && !lacksHistograms && finished.suffice());
         this.shortfall = runs.settings.values().stream()
@@ -171,9 +174,14 @@ public final class ComparedRuns {
         return shortfall;
     }
 
-    /** Whether they were made up to 0.9.0, when no study had to name its rules. */
-    public boolean predateNamedRules() {
-        return !hasLengths;
+    /** Whether something in them can learn during a run. */
+    public boolean canLearn() {
+        return traits.values().stream().anyMatch(it -> it.learning() != Learning.NOTHING);
+    }
+
+    /** The value of each key, in a list that has the order of the keys. */
+    static Function<Key, String> values(List<String> texts) {
+        return key -> texts.get(key.ordinal());
     }
 
     /** Whether runs of an earlier release kept only the medians of their instances. */
@@ -198,9 +206,10 @@ public final class ComparedRuns {
                 .toList();
     }
 
-    /** Whether they include the {@link ColdStart} of a learning timeout. */
+    /** Whether they include the start of a learning timeout. */
     public boolean startCold() {
-        return settings.stream().anyMatch(texts -> ColdStart.isMeasured(key -> texts.get(key.ordinal())));
+        return traits.entrySet().stream()
+                .anyMatch(it -> it.getValue().learning().startsCold(values(it.getKey())));
     }
 
     /** How many instances were monitored; empty if all were to be. */

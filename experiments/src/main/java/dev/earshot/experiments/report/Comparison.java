@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,8 +47,8 @@ import java.util.stream.Stream;
 public record Comparison(
         List<Compared> settings, List<ComparedRuns> allFirst, List<ComparedRuns> allSecond, Statistic statistic) {
     private static final double RISK = 0.05;
-    /** Among so many criteria the risk of those beside the mean is divided. A measure is judged only as the goal. */
-    private static final int CRITERIA = Criterion.values().length - 1;
+    /** Among so many criteria the risk of those beside the mean is divided. The last two are judged only as the goal. */
+    private static final int CRITERIA = Criterion.values().length - 2;
 
     private static final Set<Criterion> OF_SINGLE_RUNS =
             Set.of(Criterion.MEDIAN, Criterion.TAIL, Criterion.TAIL_WITHIN);
@@ -129,14 +130,14 @@ public record Comparison(
         return new Comparison(settings, List.copyOf(a.values()), List.copyOf(b.values()), LatencyStatistic.MEAN);
     }
 
-    /** The same results, judged by a statistic that has a {@link Criterion}. */
+    /** The same results, judged by this statistic. */
     public Comparison withGoal(Statistic other) {
         return new Comparison(settings, allFirst, allSecond, other);
     }
 
     /** The criterion that compares the {@link #statistic}. */
     public Criterion goal() {
-        return Criterion.of(statistic).orElseThrow();
+        return Criterion.of(statistic);
     }
 
     /** How many settings only the first one has. */
@@ -413,7 +414,8 @@ public record Comparison(
     }
 
     private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
-        StallCauses stalls = StallCauses.of(key -> texts.get(key.ordinal()));
+        Function<Key, String> values = ComparedRuns.values(texts);
+        StallCauses stalls = StallCauses.of(values, run.measured().traits(values));
         runs.stalls.add(List.of(stalls.causes(), stalls.timeout(), stalls.limit()));
         runs.instances.add(run, (long) instances(texts), stalls);
         boolean repeated =

@@ -33,7 +33,9 @@ public enum Criterion {
     /** The longest gap between decisions. It is judged only where it is the goal. */
     GAP(LatencyStatistic.GAP),
     /** The measure that is the goal. */
-    MEASURE("higher measure");
+    MEASURE("higher measure"),
+    /** Another quantile that is the goal. */
+    QUANTILE("higher quantile");
 
     private final String words;
     private final LatencyStatistic statistic;
@@ -54,11 +56,14 @@ public enum Criterion {
     }
 
     /** The one that compares this statistic. */
-    public static Optional<Criterion> of(Statistic statistic) {
+    public static Criterion of(Statistic statistic) {
         if (statistic instanceof Measure) {
-            return Optional.of(MEASURE);
+            return MEASURE;
         }
-        return Stream.of(values()).filter(it -> statistic.equals(it.statistic)).findFirst();
+        return Stream.of(values())
+                .filter(it -> statistic.equals(it.statistic))
+                .findFirst()
+                .orElse(QUANTILE);
     }
 
     /** The description of a regression by this criterion. */

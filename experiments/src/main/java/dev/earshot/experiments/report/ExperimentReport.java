@@ -20,18 +20,6 @@ public final class ExperimentReport {
 
     private ExperimentReport() {}
 
-    /** Whether the report of a stored study would lack the picture of its median run. */
-    public static boolean lacksPicture(Summary summary, Path folder) {
-        try {
-            return summary.drawn().isPresent()
-                    && RunPicture.of(summary, folder.resolve(PAGE))
-                            .filter(RunPicture::isMedian)
-                            .isEmpty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the report in " + folder + " cannot be read", e);
-        }
-    }
-
     /**
      * Writes {@code report.html} and a folder {@code plots} of SVG files, each with its data as CSV: the main
      * plot, those along an argument or over time, and the others if the study asks for them.

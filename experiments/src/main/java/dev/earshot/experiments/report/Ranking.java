@@ -2,11 +2,11 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.GridAxis;
-import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.statistics.CostRatio;
 import dev.earshot.experiments.statistics.CostRatio.Verdict;
+import dev.earshot.experiments.statistics.Interval;
 import dev.earshot.experiments.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Settings that differ only in {@code x}, compared by the goal of their study.
  *
  * @param label the values of the other varied keys; empty if there are none
+ * @param refusal why the study may rank nothing, if that is so
  */
 @NullMarked
-public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSummary> settings) {
+public record Ranking(
+        GridAxis x, Statistic goal, String label, List<SettingSummary> settings, Optional<String> refusal) {
     /** The answer for a setting that {@link #violates}. */
     static final String VIOLATES = "violates a claim";
 
@@ -33,15 +35,16 @@ public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSumm
     public static List<Ranking> of(Summary summary) {
         Experiment experiment = summary.experiment();
         GridAxis x = experiment.x();
-        // latencies with different ends measure different things, and a setting without runs may be the fastest
-        if (x.values().size() < 2 || x.key() == Key.END || summary.lacksSettings()) {
+        // a setting without runs may be the fastest
+        if (!experiment.ranks() || summary.lacksSettings()) {
             return List.of();
         }
         List<GridAxis> others = experiment.besideX();
         Map<String, List<SettingSummary>> groups = summary.settings().stream()
                 .collect(Collectors.groupingBy(it -> Plots.place(it, others), LinkedHashMap::new, Collectors.toList()));
         return groups.entrySet().stream()
-                .map(group -> new Ranking(x, experiment.goal(), group.getKey(), group.getValue()))
+                .map(group ->
+                        new Ranking(x, experiment.goal(), group.getKey(), group.getValue(), summary.whyUnranked()))
                 .toList();
     }
 
@@ -54,7 +57,7 @@ public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSumm
         return settings.stream().filter(it -> !violates(it)).toList();
     }
 
-    /** Which settings have which {@link Shortfall}, as in {@code timeout=20ms ended within the warm-up}; empty if none has one. */
+    /** Which settings have which {@link Shortfall}, as in {@code timeout=20ms ended within the warm-up}; or else the {@link #refusal}. */
     Optional<String> obstacle() {
         Map<String, List<String>> values = new LinkedHashMap<>();
         safe().forEach(setting -> setting.shortfall(goal)
@@ -62,7 +65,8 @@ public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSumm
                         .add(valueOfX(setting))));
         return values.entrySet().stream()
                 .map(it -> x.name() + "=" + String.join(", ", it.getValue()) + " " + it.getKey())
-                .reduce((one, other) -> one + ", and " + other);
+                .reduce((one, other) -> one + ", and " + other)
+                .or(() -> refusal);
     }
 
     private List<SettingSummary> compared() {
@@ -141,6 +145,32 @@ public record Ranking(GridAxis x, Statistic goal, String label, List<SettingSumm
             return verdict.words() + " whether " + within;
         }
         return verdict == Verdict.AS_GOOD ? within : verdict.words();
+    }
+
+    /** As {@code summary.json} has it. */
+    Map<String, @Nullable Object> data() {
+        Map<Setting, CostRatio> ratios = ratios();
+        Map<String, @Nullable Object> data = new LinkedHashMap<>();
+        data.put("for", label);
+        data.put("winner", winner(goal).map(this::valueOfX).orElse(null));
+        data.put("obstacle", obstacle().orElse(null));
+        data.put(
+                "values",
+                settings.stream()
+                        .map(it -> data(it, Optional.ofNullable(ratios.get(it.setting()))))
+                        .toList());
+        return data;
+    }
+
+    private Map<String, @Nullable Object> data(SettingSummary setting, Optional<CostRatio> ratio) {
+        Map<String, @Nullable Object> data = new LinkedHashMap<>();
+        data.put("value", valueOfX(setting));
+        data.put("cell", setting.setting().index());
+        data.put(
+                "verdict",
+                ratio.map(it -> it.verdict(TOLERANCE).words()).orElse(violates(setting) ? VIOLATES : "not ranked"));
+        data.put("ratio", Summary.interval(ratio.map(it -> new Interval(it.low(), it.estimate(), it.high()))));
+        return data;
     }
 
     /** The value in which the setting differs from the others. */

@@ -1,8 +1,8 @@
 package dev.earshot.experiments.report;
 
-import dev.earshot.experiments.Key;
-import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.SettingTraits;
+import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.PooledRuns;
@@ -70,6 +70,11 @@ public record SettingSummary(
                 all.anyFinishedWithinWarmUp());
     }
 
+    /** The traits of the setting, as its runs store them. */
+    SettingTraits traits() {
+        return runs.get(0).measured().traits(setting::value);
+    }
+
     /** The sample that the statistic is taken of. */
     public Optional<PooledLatencies> sample(LatencyStatistic statistic) {
         return statistic.isGap() ? gaps : latencies;
@@ -106,8 +111,7 @@ public record SettingSummary(
 
     /** The same, if it had this many such runs. More runs are more likely to meet a random fault. */
     public Optional<Shortfall> shortfallOf(int count, Statistic goal) {
-        Shortfall.Finder finder =
-                new Shortfall.Finder(NamedTimes.of(key -> setting.texts().getOrDefault(key, key.byDefault())));
+        Shortfall.Finder finder = new Shortfall.Finder(setting::value, traits());
         runs.forEach(run -> finder.add(run.measured()));
         return finder.found((double) count / runs.size())
                 .or(() -> Optional.of(Shortfall.WITHIN_WARM_UP).filter(any -> isUnmeasured()))
@@ -129,7 +133,7 @@ public record SettingSummary(
     /** Whether it replays a trace, which suggests a sample, but its runs all have the same latencies. */
     boolean replaysOneRun() {
         return runs.size() > 1
-                && setting.texts().get(Key.DELAY).contains("trace(")
+                && traits().has(DelayTrait.TRACE)
                 && runs.stream()
                                 .map(run -> run.measured().histogram().map(LatencyHistogram::text))
                                 .distinct()

@@ -1,15 +1,21 @@
 package dev.earshot.experiments.report;
 
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.MeasuredWindow;
 import dev.earshot.experiments.NamedTimes;
+import dev.earshot.experiments.SettingTraits;
+import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
 import dev.earshot.experiments.run.SettingMeasures;
 import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.MeasureEstimate;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,24 +34,52 @@ public record Shortfall(String what, String remedy) {
             "had runs cut off by the limit",
             "up to 0.9.0 the limit ended the whole run, so measure them anew with --replace");
 
+    static final Shortfall PART_OF_TRACE = new Shortfall(
+            "may have replayed only a part of a trace",
+            "give the trace a clock and the study a duration, and measure it anew with --replace");
+
     /** Collects the runs of one setting. */
     static final class Finder {
+        private final Function<Key, String> values;
         private final NamedTimes times;
-        private final DoubleStream.Builder lengths = DoubleStream.builder();
+        private final SettingTraits traits;
+        private final List<MeasuredWindow> windows = new ArrayList<>();
         private boolean isCutOff;
+        private boolean storesWindows;
 
-        Finder(NamedTimes times) {
-            this.times = times;
+        Finder(Function<Key, String> values, SettingTraits traits) {
+            this.values = values;
+            this.times = NamedTimes.of(values);
+            this.traits = traits;
+        }
+
+        SettingTraits traits() {
+            return traits;
         }
 
         void add(Measurements run) {
-            double length = run.get(Metric.LENGTH);
-            if (Double.isNaN(length)) {
+            if (Double.isNaN(run.get(Metric.LENGTH))) {
                 isCutOff |= run.get(Metric.CUT_OFF) > 0 || (!run.isFinished() && !hadTheWholeLimit(run));
-                length = Math.rint(1e9 * run.get(Metric.DECIDED) / run.get(Metric.THROUGHPUT));
             }
+            storesWindows = !Double.isNaN(run.get(Metric.WINDOW_END));
+            windows.add(
+                    storesWindows
+                            ? new MeasuredWindow(run.get(Metric.WINDOW_START), run.get(Metric.WINDOW_END))
+                            : estimatedWindow(run));
+        }
+
+        /** Of a run up to 0.10.0. Its window is taken to start with the first proposal after the warm-up. */
+        private MeasuredWindow estimatedWindow(Measurements run) {
+            double length = Double.isNaN(run.get(Metric.LENGTH))
+                    ? Math.rint(1e9 * run.get(Metric.DECIDED) / run.get(Metric.THROUGHPUT))
+                    : run.get(Metric.LENGTH);
+            double start = length - run.get(Metric.MEASURED);
+            boolean warmsUp = !List.of(Key.WARM_UP.byDefault(), "0").contains(values.apply(Key.WARM_UP));
             // a stored run that decided nothing does not say how long it was
-            lengths.add(Double.isNaN(length) ? Double.POSITIVE_INFINITY : length);
+            double end = Double.isNaN(length) ? Double.POSITIVE_INFINITY : length;
+            return new MeasuredWindow(
+                    warmsUp && run.isFinished() && start > 0 ? start : 0,
+                    times.duration() == 0 ? end : Math.min(end, (double) times.duration()));
         }
 
         /** Up to 0.9.0 the limit counted from the end of the duration, or else from the start of the run. */
@@ -54,14 +88,23 @@ public record Shortfall(String what, String remedy) {
         }
 
         /**
-         * The shortfall of the runs, if they have one. No run may be added after this.
+         * The shortfall of the runs, if they have one.
          *
          * @param weight for how many runs each of them stands
          */
         Optional<Shortfall> found(double weight) {
-            return isCutOff
-                    ? Optional.of(CUT_OFF)
-                    : times.unreached(lengths.build().toArray(), weight).map(Shortfall::unreached);
+            if (isCutOff) {
+                return Optional.of(CUT_OFF);
+            }
+            return MeasuredWindow.miss(times.events(traits.traces()), windows, weight)
+                    .map(miss -> of(miss, times.duration()))
+                    .or(() -> Optional.of(PART_OF_TRACE).filter(any -> hasUncheckedTrace()));
+        }
+
+        /** Runs up to 0.10.0 do not store when their trace changes, but these would be refused today. */
+        private boolean hasUncheckedTrace() {
+            return traits.has(DelayTrait.BY_ROWS)
+                    || (!storesWindows && traits.has(DelayTrait.WHOLE_TRACE) && times.duration() == 0);
         }
     }
 
@@ -89,9 +132,19 @@ public record Shortfall(String what, String remedy) {
                 what, "the runs have " + recorded.stream().map(Measure::name).collect(Collectors.joining(", ")));
     }
 
-    private static Shortfall unreached(NamedTimes.Event event) {
+    private static Shortfall of(MeasuredWindow.Miss miss, long duration) {
+        String event = "'" + miss.event().value() + "'";
+        if (miss.isInWarmUp()) {
+            return new Shortfall(
+                    "had not ended the warm-up by " + event,
+                    "all instances of the warm-up must end before " + miss.time()
+                            + ", so shorten it, or name a later time");
+        }
         return new Shortfall(
-                "ended too early for '" + event.value() + "'",
-                "a run must last longer than " + event.time() + ", so give such a duration in place of instances");
+                "ended too early for " + event,
+                duration > miss.nanos()
+                        ? "a run needs whole instances after " + miss.time() + ", so give a longer duration"
+                        : "a run must last longer than " + miss.time()
+                                + ", so give such a duration in place of instances");
     }
 }

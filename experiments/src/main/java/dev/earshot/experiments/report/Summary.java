@@ -2,6 +2,8 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.Learning;
+import dev.earshot.experiments.RequiredKeys;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.run.Metric;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,8 +36,9 @@ import java.util.stream.Stream;
  * @param experiment what was run
  * @param settings those of its settings that have runs, in the order of the grid
  * @param lacking a sentence for each part of the question that the runs leave open
+ * @param unnamed the keys that a stored study must name before it is ranked
  */
-public record Summary(Experiment experiment, List<SettingSummary> settings, List<String> lacking) {
+public record Summary(Experiment experiment, List<SettingSummary> settings, List<String> lacking, List<Key> unnamed) {
     /** The version of {@link #data}; it changes when a member changes its meaning or is removed. */
     public static final int VERSION = 1;
 
@@ -76,11 +81,12 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     public Summary {
         settings = List.copyOf(settings);
         lacking = List.copyOf(lacking);
+        unnamed = List.copyOf(unnamed);
     }
 
     /** Of runs that leave nothing open. */
     public Summary(Experiment experiment, List<SettingSummary> settings) {
-        this(experiment, settings, List.of());
+        this(experiment, settings, List.of(), List.of());
     }
 
     /** Summarises these runs of the experiment. */
@@ -100,7 +106,27 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         return new Summary(
                 experiment,
                 settings,
-                Stream.concat(lacking.stream(), sentences.stream()).toList());
+                Stream.concat(lacking.stream(), sentences.stream()).toList(),
+                unnamed);
+    }
+
+    /** The same runs, of a study that names only these keys. */
+    public Summary naming(Predicate<Key> isNamed) {
+        BooleanSupplier canLearn =
+                () -> settings.stream().anyMatch(it -> it.traits().learning() != Learning.NOTHING);
+        return new Summary(
+                experiment,
+                settings,
+                lacking,
+                experiment.ranks() ? RequiredKeys.lackedByRanking(isNamed, canLearn) : List.of());
+    }
+
+    /** Why no setting is ranked, if the study lacks keys for that. */
+    Optional<String> whyUnranked() {
+        return unnamed.stream()
+                .map(Key::word)
+                .reduce((one, other) -> one + " and no " + other)
+                .map("the study names no "::concat);
     }
 
     /** Whether some setting has no run. */
@@ -173,7 +199,8 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     public List<String> unanswered() {
         Map<Shortfall, List<String>> labels = new LinkedHashMap<>();
         settings.forEach(setting -> setting.shortfall(experiment.goal())
-                // a stored study with the warm-up of 0.8.0 ranks nothing either, but keeps its exit code
+                // a stored study with a removed warm-up or trace ranks nothing either, but keeps its exit code
+                .filter(it -> !it.equals(Shortfall.PART_OF_TRACE))
                 .filter(it -> !(it.equals(Shortfall.WITHIN_WARM_UP) && experiment.warmsUpWithin()))
                 .ifPresent(it ->
                         labels.computeIfAbsent(it, any -> new ArrayList<>()).add(label(setting))));
@@ -249,6 +276,12 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         data.put("confidence", 0.95);
         data.put("runs", runs());
         data.put("cells", settings.stream().map(this::data).toList());
+        data.put(
+                "rankings",
+                Ranking.of(this).stream()
+                        .filter(any -> !lacksHistograms())
+                        .map(Ranking::data)
+                        .toList());
         if (!lacking.isEmpty()) {
             data.put("lacking", lacking);
         }
@@ -372,8 +405,14 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
                         "until was not reached in " + open + " of " + settings.size() + " settings; raise repetitions");
             }
         });
-        if (settings.stream().anyMatch(it -> ColdStart.isMeasured(it.setting().texts()::get))) {
-            notes.add(ColdStart.NOTE);
+        if (settings.stream().anyMatch(it -> it.traits().learning().startsCold(it.setting()::value))) {
+            notes.add(Learning.COLD_START);
+        }
+        if (!unnamed.isEmpty()) {
+            notes.add(unnamed.stream()
+                    .map(key ->
+                            "'" + key.word() + ": " + settings.get(0).setting().value(key) + "'")
+                    .collect(Collectors.joining(" and ", "to rank these runs as they are, add ", " to the study")));
         }
         if (settings.stream().anyMatch(SettingSummary::replaysOneRun)) {
             notes.add("all runs of some settings have the same latencies, so they say no more than one run;"
@@ -383,7 +422,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
         return notes;
     }
 
-    private static Map<String, Object> interval(Optional<Interval> found) {
+    static Map<String, Object> interval(Optional<Interval> found) {
         if (found.isEmpty()) {
             return null;
         }
@@ -395,7 +434,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
     }
 
     private static Double finite(double value) {
-        return Double.isInfinite(value) ? null : (Double) value;
+        return Double.isFinite(value) ? (Double) value : null;
     }
 
     /** How many instances were monitored; empty if all settings monitor all. */

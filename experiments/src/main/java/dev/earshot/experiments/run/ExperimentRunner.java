@@ -4,7 +4,6 @@ import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StoppingRule;
-import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
@@ -97,12 +96,8 @@ public final class ExperimentRunner {
             throws InterruptedException {
         try (ResultFolder results = new ResultFolder(experiment, folder)) {
             ExperimentRunner sweep = new ExperimentRunner(experiment, results, Share.ALL, simulator);
-            if (results.isOfOtherEarshot()) {
-                results.adopt(sweep.checkAll(threads, progress));
-            } else {
-                sweep.checkKept();
-                results.adopt(List.of());
-            }
+            sweep.checkKept();
+            results.adopt();
             sweep.all(threads, progress);
             results.seal();
             return sweep.runs();
@@ -147,51 +142,14 @@ public final class ExperimentRunner {
         }
     }
 
-    /** A sample says too little of the runs of another Earshot, which may differ only where a rare fault occurs. */
-    private List<Run> checkAll(int threads, Progress progress) throws InterruptedException {
-        List<Run> kept = experiment.settings().stream()
-                .flatMap(setting -> results.of(setting.index(), Integer.MAX_VALUE).stream())
-                .toList();
-        List<Run> again;
-        try {
-            again = repeated(kept, threads, progress);
-        } catch (RefusedException e) {
-            throw new FolderRefusedException(
-                    "the runs in the folder of results cannot be repeated: " + e.getMessage(), ResultFolder.REMEDY);
-        }
-        if (again.size() < kept.size()) {
-            throw changed(kept.get(again.size()));
-        }
-        return again;
-    }
-
-    /** The runs as they are made now, up to the first one that has other figures. */
-    private List<Run> repeated(List<Run> runs, int threads, Progress progress) throws InterruptedException {
-        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
-        try {
-            List<Future<Run>> made =
-                    runs.stream().map(run -> pool.submit(() -> again(run))).toList();
-            List<Run> same = new ArrayList<>();
-            for (int i = 0; i < runs.size() && result(made.get(i)).repeats(runs.get(i)); i++) {
-                same.add(result(made.get(i)));
-                progress.at(i + 1, runs.size(), 0);
-            }
-            return same;
-        } finally {
-            pool.shutdownNow();
-        }
-    }
-
     private Run again(Run run) throws InterruptedException {
         return run(experiment.settings().get(run.setting()), run.repetition());
     }
 
-    static FolderRefusedException changed(Run run) {
-        return new FolderRefusedException(
-                "run " + run.repetition() + " of setting " + run.setting()
-                        + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
-                        + " changed since",
-                ResultFolder.REMEDY);
+    static BadExperimentException changed(Run run) {
+        return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
+                + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
+                + " changed since; " + ResultFolder.REMEDY));
     }
 
     /** Whether the store has every run that the experiment needs; none is made. */
@@ -346,6 +304,7 @@ public final class ExperimentRunner {
             boolean cold = !setting.isOnProcesses() && warmUp.isFirst(setting);
             Measurements measured = (setting.isOnProcesses() ? run.onProcesses(setting, seed) : run.run())
                     .set(Metric.COLD, cold ? 1 : 0)
+                    .traits(setting.traits())
                     .rows(rows);
             return new Run(setting.index(), repetition, seed, measured, run.broken(), run.down());
         }
@@ -354,7 +313,9 @@ public final class ExperimentRunner {
 
     /** The simulated run of the setting with this seed. */
     public static Measurements simulated(Setting setting, long seed) {
-        return new SimulatedRun<>(setting.protocol(), setting.parameters(), seed, null).run();
+        return new SimulatedRun<>(setting.protocol(), setting.parameters(), seed, null)
+                .run()
+                .traits(setting.traits());
     }
 
     /**

@@ -1,15 +1,15 @@
 package dev.earshot.experiments.run;
 
+import dev.earshot.experiments.Key;
+import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.outcome.ResultOriginsColumns;
 import dev.earshot.experiments.statistics.LatencyHistogram;
-import dev.earshot.experiments.statistics.QuantileRecorder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +20,7 @@ public final class Measurements {
 
     private static final String SERIES = "time_series";
     private static final String MEASURES = "measures";
+    private static final String TRAITS = "traits";
 
     /** The place of the histogram, with which the columns of 0.5.0 end. */
     static final int HISTOGRAM_AT = Metric.MEASURED.ordinal() + 1;
@@ -38,20 +39,22 @@ public final class Measurements {
 
     /** The names under which they are stored. */
     public static final List<String> COLUMNS =
-            inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES, MEASURES);
+            inOrder(Metric::column, HISTOGRAM, SERIES, ResultOriginsColumns.NAMES, MEASURES, TRAITS);
 
     /** The place of the longest gap, with which the columns of 0.9.0 end. */
     static final int GAP_AT = COLUMNS.indexOf(Metric.LONGEST_GAP.column());
 
+    /** The place of the measures, with which the columns of 0.10.0 end. */
+    static final int MEASURES_AT = COLUMNS.indexOf(MEASURES);
+
     private static final Map<String, Metric> METRICS =
             Stream.of(Metric.values()).collect(Collectors.toMap(Metric::column, metric -> metric));
-    private static final Set<Metric> QUANTILES = Set.of(
-            Metric.LATENCY, Metric.LATENCY_P99, Metric.FIRST, Metric.AFTER_CHANGE, Metric.ROUNDS, Metric.UNTIL_GOOD);
 
     private final double[] values = new double[METRICS.size()];
     private LatencyHistogram histogram;
     private TimeSeries series;
     private RunMeasures measures;
+    private SettingTraits traits;
     private ResultOrigins origins = ResultOrigins.UNCOUNTED_RUN;
     private List<String> rows = List.of();
 
@@ -78,6 +81,8 @@ public final class Measurements {
                 measured.series = TimeSeries.parse(text);
             } else if (!text.isEmpty() && columns.get(i).equals(MEASURES)) {
                 measured.measures = RunMeasures.parse(text);
+            } else if (!text.isEmpty() && columns.get(i).equals(TRAITS)) {
+                measured.traits = SettingTraits.parse(text);
             }
         }
         if (columns.containsAll(ResultOriginsColumns.WITHOUT_OVERRIDES)) {
@@ -104,17 +109,24 @@ public final class Measurements {
                 histogram == null ? "" : histogram.text(),
                 series == null ? "" : series.text(),
                 ResultOriginsColumns.texts(origins),
-                measures == null ? "" : measures.text());
+                measures == null ? "" : measures.text(),
+                traits == null ? "" : traits.text());
     }
 
     private static List<String> inOrder(
-            Function<Metric, String> text, String histogram, String series, List<String> origins, String measures) {
+            Function<Metric, String> text,
+            String histogram,
+            String series,
+            List<String> origins,
+            String measures,
+            String traits) {
         List<String> texts =
                 new ArrayList<>(Stream.of(Metric.values()).map(text).toList());
+        texts.add(Metric.LENGTH.ordinal() + 1, measures);
         texts.add(HISTOGRAM_AT, histogram);
         texts.add(SERIES_AT, series);
         texts.addAll(SERIES_AT + 1, origins);
-        texts.add(measures);
+        texts.add(traits);
         return List.copyOf(texts);
     }
 
@@ -123,6 +135,9 @@ public final class Measurements {
      * stored run that sidelined nobody.
      */
     int layout() {
+        if (!Double.isNaN(get(Metric.WINDOW_END))) {
+            return 9;
+        }
         if (!Double.isNaN(get(Metric.LENGTH))) {
             return 8;
         }
@@ -155,6 +170,16 @@ public final class Measurements {
 
     Measurements measures(RunMeasures recorded) {
         measures = recorded;
+        return this;
+    }
+
+    /** The traits of its setting, which has these values. A run up to 0.10.0 has only what the values tell. */
+    public SettingTraits traits(Function<Key, String> values) {
+        return traits == null ? SettingTraits.ofValues(values) : traits;
+    }
+
+    Measurements traits(SettingTraits ofSetting) {
+        traits = ofSetting;
         return this;
     }
 
@@ -226,16 +251,8 @@ public final class Measurements {
         if (!origins.repeats(stored.origins) || (stored.measures != null && !stored.measures.equals(measures))) {
             return false;
         }
-        // in runs without measures, the mean timeout includes the warm-up
-        boolean hasOtherTimeout = stored.measures == null && !Double.isNaN(get(Metric.WARM_UP));
-        // runs without a histogram have exact quantiles of any number of instances
-        boolean rounded = stored.histogram == null && get(Metric.PROPOSED) > QuantileRecorder.EXACT;
         return Stream.of(Metric.values())
                 .filter(metric -> metric.isOriginal() || !Double.isNaN(stored.get(metric)))
-                .filter(metric -> metric != Metric.TIMEOUT_MEAN || !hasOtherTimeout)
-                .allMatch(metric -> Double.compare(get(metric), stored.get(metric)) == 0
-                        || (rounded
-                                && QUANTILES.contains(metric)
-                                && Math.abs(get(metric) / stored.get(metric) - 1) <= QuantileRecorder.ERROR));
+                .allMatch(metric -> Double.compare(get(metric), stored.get(metric)) == 0);
     }
 }

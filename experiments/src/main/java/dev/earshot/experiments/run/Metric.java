@@ -110,7 +110,15 @@ public enum Metric {
     /** How long the run lasted. Runs without it had a limit on their whole length. */
     LENGTH(
             "length_ns",
-            "time until the last decision or the end of the duration; until the limit if the run did not finish");
+            "time until the last decision or the end of the duration; until the limit if the run did not finish"),
+    /** The start of the {@link dev.earshot.experiments.MeasuredWindow}. */
+    WINDOW_START(
+            "window_start_ns",
+            "when the last instance of the warm-up ended; 0 without a warm-up, or if the run did not finish"),
+    /** Its end. */
+    WINDOW_END(
+            "window_end_ns",
+            "the first time at which a fault, a change or a step would have come too late to be measured");
 
     /** The metrics that count the rounds in which a predicate held, and the names of these. */
     public static final Map<Metric, String> PREDICATES = predicates();

@@ -2,7 +2,6 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
-import dev.earshot.experiments.LoadedFile;
 import dev.earshot.experiments.WarmUpRule;
 import dev.earshot.runtime.progress.RuleSet;
 import dev.earshot.specs.lockstep.CodeIdentity;
@@ -119,22 +118,6 @@ public final class Origin {
                 && value(lines, WarmUpRule.KEY).isEmpty();
     }
 
-    /** Which removed behaviour made the folder's runs, so that none can be added; empty if none did. */
-    public static Optional<String> removedBehaviour(Path folder) {
-        List<String> lines = lines(folder);
-        if (lines.isEmpty()) {
-            return Optional.empty();
-        }
-        return rules(lines)
-                .flatMap(text -> RuleSet.removedIn(text).stream())
-                .findFirst()
-                .or(() -> Optional.of(WarmUpRule.REMOVED).filter(any -> warmsUpWithin(folder)))
-                .or(() -> rules(lines)
-                        .flatMap(text -> RuleSet.changedIn(text).stream())
-                        .findFirst()
-                        .filter(any -> !isOfThisEarshot(folder)));
-    }
-
     /** What {@code default} stood for when the folder's study was begun; empty if it has no such rules. */
     public static Optional<String> defaultRules(Path folder) {
         return rules(lines(folder))
@@ -145,15 +128,6 @@ public final class Origin {
     private static Stream<String> rules(List<String> lines) {
         String rules = value(lines, Key.RULES.word()).orElse(Key.RULES.ifUnnamed());
         return Stream.of(rules.replaceAll("[\\[\\]]", "").split(", "));
-    }
-
-    /** Whether the folder has a study with all the values of the experiment that name a delay file. */
-    public static boolean hasFilesOf(Path folder, Experiment experiment) {
-        List<String> lines = lines(folder);
-        List<LoadedFile> files = experiment.files();
-        return experiment.origins().keySet().stream()
-                .filter(value -> files.stream().anyMatch(file -> value.contains(file.name())))
-                .allMatch(value -> value(lines, CONTENT_OF + value).isPresent());
     }
 
     /** What the lines of an origin say after this name. */

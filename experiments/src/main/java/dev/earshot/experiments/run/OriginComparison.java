@@ -45,10 +45,6 @@ final class OriginComparison {
         return there.equals(here);
     }
 
-    boolean isOfOtherEarshot() {
-        return differs(EARSHOT);
-    }
-
     private boolean differs(String name) {
         return !Objects.equals(there.get(name), here.get(name));
     }

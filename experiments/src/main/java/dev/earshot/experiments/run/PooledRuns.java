@@ -9,6 +9,7 @@ import dev.earshot.experiments.statistics.QuantileRecorder;
 import dev.earshot.experiments.statistics.RatioEstimator;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.statistics.StatisticEstimate;
+import dev.earshot.experiments.statistics.UnseenFaults;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PooledRuns {
     private final List<PooledLatencies.RunLatencies> parts = new ArrayList<>();
     private final List<PooledLatencies.RunLatencies> gaps = new ArrayList<>();
-    private final SettingMeasures measures = new SettingMeasures();
+    private final SettingMeasures measures = new SettingMeasures(this::unseenFaults);
     private final RatioEstimator throughput = new RatioEstimator();
     private final DoubleSummaryStatistics medians = new DoubleSummaryStatistics();
     private boolean lacksHistograms;
@@ -35,6 +36,11 @@ public final class PooledRuns {
     private double costsToInstances;
 
     private double costsToRuns;
+
+    /** How many instances of a run such an event could meet, and how many a run has; each is summed over the runs. */
+    private double instancesMet;
+
+    private double measuredInstances;
 
     /** How many random changes of the network the runs are expected to have met. */
     private double changes;
@@ -52,7 +58,11 @@ public final class PooledRuns {
     /** Of these runs of a setting. */
     public static PooledRuns of(Setting setting, List<Run> runs) {
         PooledRuns all = new PooledRuns();
-        StallCauses stalls = StallCauses.of(key -> setting.texts().getOrDefault(key, key.byDefault()));
+        if (runs.isEmpty()) {
+            return all;
+        }
+        StallCauses stalls =
+                StallCauses.of(setting::value, runs.get(0).measured().traits(setting::value));
         runs.forEach(run -> all.add(run, setting.workload().instances(), stalls));
         return all;
     }
@@ -64,9 +74,14 @@ public final class PooledRuns {
         double timeout = measured.get(Metric.TIMEOUT_MEAN);
         timeout = Double.isNaN(timeout) ? stalls.timeout() : timeout;
         costsToInstances += stalls.costToOneInstance(timeout);
-        costsToRuns += measured.histogram().isPresent()
-                ? stalls.costToOneRun(timeout, measured.histogram().get(), measured.get(Metric.MEASURED))
-                : stalls.costToOneInstance(timeout);
+        Optional<LatencyHistogram> histogram = measured.histogram();
+        if (histogram.isPresent()) {
+            costsToRuns += stalls.costToOneRun(timeout, histogram.get(), measured.get(Metric.MEASURED));
+            instancesMet += stalls.instancesMet(timeout, histogram.get(), measured.get(Metric.MEASURED));
+            measuredInstances += (double) histogram.get().count();
+        } else {
+            costsToRuns += stalls.costToOneInstance(timeout);
+        }
         double length = length(measured);
         if (length > 0) {
             changes += stalls.chanceOfChange(length);
@@ -151,12 +166,12 @@ public final class PooledRuns {
 
     /** The latencies; empty if histograms are lacking, or no instance came after the warm-up. */
     public Optional<PooledLatencies> pool() {
-        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, stall(costsToRuns), exposed());
+        return lacksHistograms ? Optional.empty() : PooledLatencies.of(parts, unseenFaults());
     }
 
     /** The longest gap of each run; empty if a run is of a release that did not measure it. */
     public Optional<PooledLatencies> gaps() {
-        return lacksGaps ? Optional.empty() : PooledLatencies.of(gaps, stall(costsToInstances));
+        return lacksGaps ? Optional.empty() : PooledLatencies.of(gaps, new UnseenFaults(stall(costsToInstances), 1, 0));
     }
 
     /** The sample that the statistic is taken of. */
@@ -174,7 +189,13 @@ public final class PooledRuns {
         return measures.estimate(statistic, this::sample);
     }
 
-    /** The share of the runs that is expected to meet a {@linkplain #ofRareFault rare fault}. */
+    /** The one allowance of all statistics over instances. A rare fault may meet all instances of its run. */
+    private UnseenFaults unseenFaults() {
+        double met = stallsByChance() ? Math.max(instancesMet, rareFaults() * measuredInstances) / parts.size() : 1;
+        return new UnseenFaults(stall(costsToRuns), met > 1 ? met : 1, exposed());
+    }
+
+    /** The share of the runs that is expected to meet a {@linkplain #rareFaults rare fault}. */
     private double exposed() {
         double faults =
                 (changes < PooledLatencies.FEW ? changes : 0) + (crashesOfOne < PooledLatencies.FEW ? crashes : 0);
@@ -187,20 +208,21 @@ public final class PooledRuns {
 
     /** What an event that no run had could add to the sample, given the sum of its costs over the runs. */
     private double stall(double costs) {
-        double rareFault = Math.max(ofRareFault(changes, changes), ofRareFault(crashes, crashesOfOne));
-        return stallsByChance() ? Math.max(costs / parts.size(), rareFault) : 0;
+
+        return stallsByChance() ? Math.max(costs / parts.size(), rareFaults() * longestWait) : 0;
     }
 
     /**
      * No timeout bounds what a change of the network or a crash costs. A timeout below the new round trip may never decide,
      * and nor may an algorithm that needs the crashed process. So until the runs have met enough such faults to show their
-     * cost, one counts as a hang.
-     *
-     * @param expected how many of them all the runs are expected to have met
-     * @param ofEachKind the same for each kind that may have its own cost, such as the crash of one certain process
+     * cost, one counts as a hang. This is how many of them the runs are expected to have met, at most 1. The crash of each
+     * process may have its own cost.
      */
-    private double ofRareFault(double expected, double ofEachKind) {
-        return ofEachKind >= PooledLatencies.FEW ? 0 : Math.min(1, expected) * longestWait;
+    private double rareFaults() {
+        return Math.min(
+                1,
+                Math.max(
+                        changes < PooledLatencies.FEW ? changes : 0, crashesOfOne < PooledLatencies.FEW ? crashes : 0));
     }
 
     /** All decisions over all the time, per second. */

@@ -43,15 +43,13 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private final Experiment experiment;
     private final Path folder;
     private final SortedMap<Place, Run> runs = new TreeMap<>();
-    /** Null until the folder is that of this experiment and this Earshot. */
+    /** Null until the folder is that of this experiment. */
     private FileChannel log;
 
-    private boolean ofOtherEarshot;
     private long synced = System.nanoTime();
 
     /**
-     * Those in the folder, which is made if there is none. A simulated experiment may have gained values, and its runs may be
-     * {@linkplain #isOfOtherEarshot of another Earshot}. No run may be added before {@link #adopt}.
+     * Those in the folder, which is made if there is none. A simulated experiment may have gained values. No run may be added before {@link #adopt}.
      *
      * @throws BadExperimentException if it has the runs of another experiment, or of other code
      */
@@ -80,8 +78,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
                 openLog();
             }
         } catch (StoredRuns.ForeignRunsException e) {
-            throw new FolderRefusedException(
-                    folder + " " + e.getMessage(), continues ? REMEDY : "choose another folder with --out");
+            throw new BadExperimentException(List.of(
+                    folder + " " + e.getMessage() + "; " + (continues ? REMEDY : "choose another folder with --out")));
         } catch (IOException e) {
             throw new UncheckedIOException("the folder " + folder + " cannot be used for results", e);
         }
@@ -99,9 +97,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
         List<String> stored = Origin.read(folder);
         OriginComparison origins = new OriginComparison(stored, identity.lines().toList());
         StoredRuns rows = new StoredRuns(experiment, folder, stored);
-        ofOtherEarshot = mayChange && origins.isOfOtherEarshot() && rows.haveKnownLayout();
-        Optional<String> refusal =
-                origins.otherStudy(mayChange).or(() -> origins.changedContent().filter(any -> !ofOtherEarshot));
+
+        Optional<String> refusal = origins.otherStudy(mayChange).or(origins::changedContent);
         if (refusal.isPresent()) {
             throw new StoredRuns.ForeignRunsException(refusal.get());
         }
@@ -116,22 +113,15 @@ final class ResultFolder implements RunStore, AutoCloseable {
         append("\n");
     }
 
-    /** Whether another Earshot made the runs. They must all be repeated before they are {@link #adopt}ed. */
-    boolean isOfOtherEarshot() {
-        return ofOtherEarshot;
-    }
-
     /**
-     * Makes the folder that of this experiment and this Earshot. The log can be read only under the origin with which it was
+     * Makes the folder that of this experiment. The log can be read only under the origin with which it was
      * written, so its runs are sorted in first. After a crash at any point, the folder still has all runs.
-     *
-     * @param repeated stored runs, with all that this Earshot measures
      */
-    void adopt(List<Run> repeated) {
+    void adopt() {
         if (log != null) {
             return;
         }
-        repeated.forEach(this::put);
+
         try {
             writeRuns();
             Files.deleteIfExists(folder.resolve(LOG));
@@ -197,8 +187,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
         AtomicFile.writeLines(
                 folder.resolve(Rows.FILE),
                 Stream.concat(
-                        Stream.of(Rows.header(experiment, layout) + measures.header()),
-                        runs.values().stream().map(run -> Rows.row(run, experiment, layout) + measures.row(run))));
+                        Stream.of(Rows.header(experiment, measures.header(), layout)),
+                        runs.values().stream().map(run -> Rows.row(run, experiment, measures.row(run), layout))));
     }
 
     @Override

@@ -21,10 +21,10 @@ public final class Rows {
     public static final String FILE = "runs.csv";
 
     /**
-     * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0, and 7 is
-     * that of 0.9.0.
+     * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0, 7 is
+     * that of 0.9.0, and 8 that of 0.10.0.
      */
-    static final int LAYOUT = 8;
+    static final int LAYOUT = 9;
 
     /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
     private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
@@ -42,16 +42,22 @@ public final class Rows {
      * @param layout from 1 to {@link #LAYOUT}
      */
     static String header(Experiment experiment, int layout) {
-        return header(used(experiment), arguments(experiment, GridAxis::name, layout), layout);
+        return header(experiment, "", layout);
+    }
+
+    /** The same with the {@link MeasureColumns}, which end a line of layout 8. */
+    static String header(Experiment experiment, String ofSingleMeasures, int layout) {
+        return header(used(experiment), arguments(experiment, GridAxis::name, layout), ofSingleMeasures, layout);
     }
 
     /** The same without swept arguments, for a study that uses these optional keys. */
     static String header(Predicate<Key> used, int layout) {
-        return header(used, List.of(), layout);
+        return header(used, List.of(), "", layout);
     }
 
-    private static String header(Predicate<Key> used, List<String> arguments, int layout) {
-        return line(used, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, arguments, layout);
+    private static String header(Predicate<Key> used, List<String> arguments, String ofSingleMeasures, int layout) {
+        return line(
+                used, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, arguments, ofSingleMeasures, layout);
     }
 
     private static Predicate<Key> used(Experiment experiment) {
@@ -70,17 +76,23 @@ public final class Rows {
     }
 
     /** The run as a line under the experiment's header, without its end. */
-    static String row(Run run, Experiment experiment, int layout) {
+    static String row(Run run, Experiment experiment, String ofSingleMeasures, int layout) {
         Setting setting = experiment.settings().get(run.setting());
-        return row(run, experiment, arguments(experiment, argument -> argument.valueIn(setting), layout), layout);
+        return row(
+                run,
+                experiment,
+                arguments(experiment, argument -> argument.valueIn(setting), layout),
+                ofSingleMeasures,
+                layout);
     }
 
     /** The same without swept arguments. */
     static String withoutArguments(Run run, Experiment experiment, int layout) {
-        return row(run, experiment, List.of(), layout);
+        return row(run, experiment, List.of(), "", layout);
     }
 
-    private static String row(Run run, Experiment experiment, List<String> arguments, int layout) {
+    private static String row(
+            Run run, Experiment experiment, List<String> arguments, String ofSingleMeasures, int layout) {
         Map<Key, String> texts =
                 new EnumMap<>(experiment.settings().get(run.setting()).texts());
         if (!used(experiment).test(Key.SUSPECT_AFTER)) {
@@ -92,6 +104,7 @@ public final class Rows {
                 key -> quoted(texts.get(key)),
                 run.measured().texts(),
                 arguments,
+                ofSingleMeasures,
                 layout);
     }
 
@@ -102,6 +115,7 @@ public final class Rows {
             Function<Key, String> text,
             List<String> measured,
             List<String> arguments,
+            String ofSingleMeasures,
             int layout) {
         List<String> fields = new ArrayList<>(List.of(start));
         Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
@@ -133,9 +147,13 @@ public final class Rows {
         }
         fields.addAll(arguments);
         if (layout >= 8) {
-            fields.addAll(measured.subList(Measurements.GAP_AT + 1, measured.size()));
+            fields.addAll(measured.subList(Measurements.GAP_AT + 1, Measurements.MEASURES_AT + 1));
         }
-        return String.join(",", fields);
+        return String.join(",", fields)
+                + ofSingleMeasures
+                + (layout < 9
+                        ? ""
+                        : "," + String.join(",", measured.subList(Measurements.MEASURES_AT + 1, measured.size())));
     }
 
     static double parse(String number) {

@@ -49,6 +49,12 @@ final class RunTotals {
     private final LongestGap gap = new LongestGap();
 
     private long lastWarmDecision;
+
+    /** When the last instance of the warm-up ended. */
+    private long warmUpEnd;
+
+    private long firstDecision = Long.MAX_VALUE;
+    private long lastProposal;
     private Consumer<String> rows;
 
     /** Null without a duration. */
@@ -99,6 +105,7 @@ final class RunTotals {
     /** A further instance is proposed, or due, at this time; its number, counted from 1. */
     long propose(long at) {
         RunDesign design = parameters.design();
+        lastProposal = at;
         if (design.isWarmUp(++proposals, at)) {
             warmUpProposals++;
             measures.warmsUpWith(proposals);
@@ -159,7 +166,11 @@ final class RunTotals {
         if (!Double.isNaN(executedRounds)) {
             rounds.add(executedRounds);
         }
+        firstDecision = Math.min(firstDecision, last);
         lastDecision = Math.max(lastDecision, last);
+        if (parameters.design().isWarmUp(number, proposed)) {
+            warmUpEnd = Math.max(warmUpEnd, last);
+        }
         gap.add(last);
         if (change >= proposed && change <= last) {
             afterChange.add((double) last - change);
@@ -252,6 +263,8 @@ final class RunTotals {
                 .set(Metric.TIMEOUT_MEAN, Math.rint(measures.meanTimeout()))
                 .set(Metric.CUT_OFF, 0)
                 .set(Metric.LENGTH, length)
+                .set(Metric.WINDOW_START, decided == planned() ? warmUpEnd : 0)
+                .set(Metric.WINDOW_END, windowEnd(length))
                 .set(Metric.WARM_UP, parameters.design().addsWarmUp() ? addedWarmUp() : Double.NaN)
                 .set(Metric.LONGEST_GAP, gap.until(decided == count ? 0 : givenUpAt))
                 .series(series)
@@ -267,6 +280,24 @@ final class RunTotals {
                 .set(Metric.GOOD, untilGood.count() == 0 ? Double.NaN : good)
                 .set(Metric.UNTIL_GOOD, untilGood.at(0.5))
                 .set(Metric.BROKEN, broken);
+    }
+
+    /**
+     * Where instances follow each other, an event must come by the last proposal, since a later one meets only the rest of
+     * an instance. Within a duration, an event may also hold up all further proposals: it is in time if a typical instance
+     * would have fitted after it. Instances that are all under way together can meet an event until they end.
+     */
+    private long windowEnd(long length) {
+        long duration = parameters.design().duration();
+        if (decided != planned()) {
+            return duration > 0 ? duration : length;
+        } else if (duration == 0) {
+            return lastProposal >= firstDecision ? lastProposal + 1 : length;
+        }
+        long roomForOne = duration - (long) latencies.at(0.5);
+        // random arrivals may pause by chance
+        return Math.max(
+                lastProposal + 1, parameters.load().isRandom() ? roomForOne : Math.min(roomForOne, lastDecision));
     }
 
     private Measurements withHistogram(Measurements measured) {

@@ -8,6 +8,7 @@ import dev.earshot.experiments.statistics.MeasureSum;
 import dev.earshot.experiments.statistics.PooledLatencies;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.experiments.statistics.StatisticEstimate;
+import dev.earshot.experiments.statistics.UnseenFaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,8 +33,13 @@ public final class SettingMeasures {
     /** Whether some run is of a release without measures. */
     private boolean isIncomplete;
 
+    /** What faults the runs may have missed; asked once they are all added. */
+    private final Supplier<UnseenFaults> faults;
+
     /** Of no runs. */
-    SettingMeasures() {}
+    SettingMeasures(Supplier<UnseenFaults> faults) {
+        this.faults = faults;
+    }
 
     void add(Run run) {
         run.measured()
@@ -66,8 +73,12 @@ public final class SettingMeasures {
         return MeasureEstimate.of(
                 measure,
                 runs.stream()
-                        .map(run -> new MeasureEstimate.OfRun(run.seed(), sum(measure, run.measures())))
-                        .toList());
+                        .map(run -> new MeasureEstimate.OfRun(
+                                run.seed(),
+                                sum(measure, run.measures()),
+                                run.measures().instances()))
+                        .toList(),
+                faults.get());
     }
 
     /** The same for any statistic, given the samples of the latencies of these runs. */

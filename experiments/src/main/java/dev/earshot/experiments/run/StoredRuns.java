@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class StoredRuns {
-    private static final Pattern ARGUMENT_COLUMNS = Pattern.compile("(,[a-z-]+\\.[\\w-]+)++(?=,|$)");
 
     /** The folder has runs that the experiment would lose. The message says which, and fits after the folder's name. */
     static final class ForeignRunsException extends RuntimeException {
@@ -70,14 +68,6 @@ final class StoredRuns {
         CRC32 crc = new CRC32();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(crc.getValue());
-    }
-
-    /** Whether the runs have a layout that this Earshot writes, so that it can repeat them to the same figures. */
-    boolean haveKnownLayout() throws IOException {
-        return header().map(MeasureColumns::removedFrom)
-                .map(header -> ARGUMENT_COLUMNS.matcher(header).replaceFirst(""))
-                .map(headers::contains)
-                .orElse(true);
     }
 
     private Optional<String> header() throws IOException {

@@ -7,30 +7,34 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A {@link Measure} over some runs: all their totals over all their counts. The interval takes the run as the unit.
  *
- * <p>A sample can miss rare events, so the upper bound of a count or a share allows for ln(1 / risk) further ones. Five
- * runs without an event in 10,000 instances, for example, give 0 [0, 0.00037].
+ * <p>The upper bound allows for {@link UnseenFaults}. Five runs without an event in 10,000 instances give 0 [0, 0.00037],
+ * or 0 [0, 0.18] if a burst of losses can meet 500 instances.
  */
 @NullMarked
 public final class MeasureEstimate implements StatisticEstimate {
     /** In a ratio, a sample without events counts as having this many (J. B. S. Haldane, 1956). */
     private static final double EVENTS_FOR_NONE = 0.5;
 
-    /** What the run with this seed has of the measure. */
-    public record OfRun(long seed, MeasureSum sum) {}
+    /** What the run with this seed has of the measure, in so many instances. */
+    public record OfRun(long seed, MeasureSum sum, long instances) {}
 
     private final Measure measure;
     private final MeasureSum.Kind kind;
     private final RatioEstimator ratio = new RatioEstimator();
+    private final UnseenFaults faults;
+    private double instances;
     private double total;
     private double count;
     private boolean isSigned;
     private boolean isLowerBound;
 
-    private MeasureEstimate(Measure measure, List<OfRun> runs) {
+    private MeasureEstimate(Measure measure, List<OfRun> runs, UnseenFaults faults) {
         this.measure = measure;
+        this.faults = faults;
         this.kind = runs.get(0).sum().kind();
         for (OfRun run : runs) {
             ratio.add(run.seed(), run.sum().total(), (double) run.sum().count());
+            instances += (double) run.instances();
             total += run.sum().total();
             count += (double) run.sum().count();
             isSigned |= run.sum().total() < 0;
@@ -38,10 +42,10 @@ public final class MeasureEstimate implements StatisticEstimate {
     }
 
     /** Of these runs; empty if they have counted nothing, or disagree on the kind of the measure. */
-    public static Optional<MeasureEstimate> of(Measure measure, List<OfRun> runs) {
+    public static Optional<MeasureEstimate> of(Measure measure, List<OfRun> runs, UnseenFaults faults) {
         List<OfRun> counted = runs.stream().filter(run -> run.sum().count() > 0).toList();
         return counted.stream().map(run -> run.sum().kind()).distinct().count() == 1
-                ? Optional.of(new MeasureEstimate(measure, counted))
+                ? Optional.of(new MeasureEstimate(measure, counted, faults))
                 : Optional.empty();
     }
 
@@ -73,28 +77,38 @@ public final class MeasureEstimate implements StatisticEstimate {
 
     @Override
     public Interval interval() {
+        Interval bounds = interval(CostRatio.RISK);
         // numbers may be negative although no run's sum is
         return kind == MeasureSum.Kind.MEAN && !isLowerBound
-                ? ratio.signedInterval(CostRatio.RISK)
-                : interval(CostRatio.RISK);
+                ? new Interval(ratio.signedInterval(CostRatio.RISK).low(), value(), bounds.high())
+                : bounds;
     }
 
     private Interval interval(double risk) {
         Interval sampled = ratio.signedInterval(risk);
-        if (isSigned || !sampled.isBounded()) {
+        if (!sampled.isBounded()) {
             return sampled;
         }
         double high = value() + StrictMath.hypot(sampled.high() - value(), unseen(risk) / count);
         return new Interval(
-                Math.max(0, sampled.low()), value(), kind == MeasureSum.Kind.SHARE ? Math.min(1, high) : high);
+                isSigned ? sampled.low() : Math.max(0, sampled.low()),
+                value(),
+                kind == MeasureSum.Kind.SHARE ? Math.min(1, high) : high);
     }
 
-    /** How many events a sample of this size can have missed. */
+    /**
+     * What unseen faults could add to the total. Each instance that they meet may have an event, or time out in all its
+     * rounds, or record numbers that are higher by their mean, and at least by 1. Numbers that were all 0 have no scale.
+     */
     private double unseen(double risk) {
         if (isLowerBound) {
             return Double.POSITIVE_INFINITY;
         }
-        return kind == MeasureSum.Kind.MEAN ? 0 : -StrictMath.log(risk);
+        double further = faults.furtherInstances(risk) * count / Math.max(1, instances);
+        if (kind != MeasureSum.Kind.MEAN) {
+            return UnseenFaults.count(risk) + further * Math.max(1, value());
+        }
+        return further > 0 && total == 0 ? Double.POSITIVE_INFINITY : further * Math.max(1, Math.abs(value()));
     }
 
     @Override

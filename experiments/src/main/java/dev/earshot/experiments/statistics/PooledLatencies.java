@@ -21,14 +21,12 @@ public final class PooledLatencies {
     private final List<RunLatencies> runs;
     private final LatencyHistogram all;
 
-    private final double stall;
-    private final double exposed;
+    private final UnseenFaults faults;
     /** By the bound, in nanoseconds. A report asks for the same ones many times, and each reads all histograms. */
     private final Map<Double, RatioEstimator> sharesAbove = new ConcurrentHashMap<>();
 
-    private PooledLatencies(List<RunLatencies> runs, double stall, double exposed) {
-        this.stall = stall;
-        this.exposed = exposed;
+    private PooledLatencies(List<RunLatencies> runs, UnseenFaults faults) {
+        this.faults = faults;
         this.runs = List.copyOf(runs);
         this.all = LatencyHistogram.merged(
                 runs.stream().map(RunLatencies::latencies).toList());
@@ -36,17 +34,12 @@ public final class PooledLatencies {
 
     /** Of these runs; empty if they have no instances. */
     public static Optional<PooledLatencies> of(List<RunLatencies> runs) {
-        return of(runs, 0);
+        return of(runs, UnseenFaults.NONE);
     }
 
-    /** Pools runs in which a rare event may add {@code stall} nanoseconds to the latencies; empty without instances. */
-    public static Optional<PooledLatencies> of(List<RunLatencies> runs, double stall) {
-        return of(runs, stall, 0);
-    }
-
-    /** The same, where the share {@code exposed} of all runs meets a fault of which these runs have shown too little. */
-    public static Optional<PooledLatencies> of(List<RunLatencies> runs, double stall, double exposed) {
-        return Optional.of(new PooledLatencies(runs, stall, exposed)).filter(pool -> pool.all.count() > 0);
+    /** The same for runs that may have missed such faults. */
+    public static Optional<PooledLatencies> of(List<RunLatencies> runs, UnseenFaults faults) {
+        return Optional.of(new PooledLatencies(runs, faults)).filter(pool -> pool.all.count() > 0);
     }
 
     /** The merged histogram. */
@@ -113,7 +106,7 @@ public final class PooledLatencies {
     /**
      * Woodruff's method: an interval for the share of instances below the quantile, mapped back through the histogram. The
      * share is binomial in as many independent instances as the variance between runs implies. The upper bound allows for
-     * all instances of the exposed runs to lie beyond it.
+     * all instances of the exposed runs to lie beyond it, or all that {@linkplain UnseenFaults unseen faults} would meet.
      */
     private Interval quantile(double part, double risk) {
         double estimate = all.at(part);
@@ -131,7 +124,9 @@ public final class PooledLatencies {
         int n = (int) Math.max(1, Math.min(1e9, size));
         BinomialDistribution below = BinomialDistribution.of(n, part);
         int low = below.inverseCumulativeProbability(risk);
-        double high = (below.inverseSurvivalProbability(risk) + 1) / (1 - exposed);
+        double unseen = Math.min(1, faults.furtherInstances(risk) / (double) all.count());
+        double high = Math.max(
+                (below.inverseSurvivalProbability(risk) + 1) / (1 - faults.exposed()), n * part / (1 - unseen));
         return new Interval(
                 low == 0 ? Double.NEGATIVE_INFINITY : Math.min(estimate, all.at((low - 0.5) / n)),
                 estimate,
@@ -154,14 +149,11 @@ public final class PooledLatencies {
         return ratio;
     }
 
-    /**
-     * The fraction that stalls could add to the mean without having shown in the sample. An event that a sample did not
-     * have can still be expected ln(1 / risk) times in one of its size, which is the "rule of three" at a risk of 5 %.
-     */
+    /** The fraction that {@linkplain UnseenFaults unseen faults} could add to the mean. */
     public double unseen(double risk) {
         return all.undecided() > 0
                 ? Double.POSITIVE_INFINITY
-                : stall == 0 ? 0 : -StrictMath.log(risk) * stall / all.sum();
+                : faults.nanos() == 0 ? 0 : UnseenFaults.count(risk) * faults.nanos() / all.sum();
     }
 
     /**

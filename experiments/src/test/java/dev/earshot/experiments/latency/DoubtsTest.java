@@ -80,7 +80,6 @@ class DoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            when,delay_ms¶100,5¶0,50¶200,5    :: ms, column 2                :: 'time none'
             time_s,delay_ms¶0,5¶0,50¶1,5      :: ms, time time_s   :: 'every 100ms'
             delay_ms¶5¶¶50¶5                  :: ms, every 1s      :: 'empty lines lost'
             """)

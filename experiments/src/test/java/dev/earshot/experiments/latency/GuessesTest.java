@@ -3,13 +3,8 @@ package dev.earshot.experiments.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.faults.Links;
-import dev.earshot.specs.Pid;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,24 +180,9 @@ class GuessesTest {
     }
 
     @Test
-    void each_link_replays_a_trace_in_its_order() {
-        Faults.Sender sender = traced("ns", 1);
-
-        assertThat(IntStream.of(1, 1, 2, 1, 1).mapToLong(to -> sender.fate(to, 0, 0)))
-                .containsExactly(7L, 3L, 7L, 9L, 7L);
-        assertThat(LongStream.range(0, 20)
-                        .map(seed -> traced("ns, start random", seed).fate(1, 0, 0)))
-                .containsOnly(7L, 3L, 9L);
+    void a_distribution_is_no_trace() {
         assertThatThrownBy(() -> SavedDelayFile.open(folder, "trace", "p50,2¶p99,7", "ms")
                         .read())
                 .hasMessageContaining("no order");
-    }
-
-    private Faults.Sender traced(String options, long seed) {
-        Links links = SavedDelayFile.open(folder, "trace", "7¶3¶9", options + ", one way")
-                .read()
-                .apply(3)
-                .links();
-        return Faults.seeded(seed).delay(links.between(0, 1)).from(Pid.of(0), 3);
     }
 }

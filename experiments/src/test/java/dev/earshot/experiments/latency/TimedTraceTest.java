@@ -144,16 +144,17 @@ class TimedTraceTest {
             seq,ts,rtt¶1,1767225600,7¶2,1767225601,3¶3,1767225602,9 :: ts
             [1767225600.1] h: seq=1 time=14 ms¶[1767225600.3] h: seq=2 time=6 ms :: 1
             """)
-    void a_trace_with_times_says_whether_they_count(String text, String column) {
+    void a_trace_without_a_clock_is_offered_its_column_of_times(String text, String column) {
         String options = "ms, one way";
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read(text, options))
-                .withMessage("d can mean two things: column " + column
-                        + " may have the times of its rows; add the option 'time " + column
-                        + "' or 'every 1s' to replay by the clock, or 'time none' to give each message the next row");
+                .withMessage(
+                        "a trace is replayed by its clock, so say when the rows of d were measured: add the option 'time "
+                                + column
+                                + "' or their interval, as in 'every 1s'; to draw them at random, use measured(…)");
         assertThat(read(text, options + ", time " + column).summary()).contains("replayed by the clock");
-        assertThat(read(text, options + ", time none").summary()).doesNotContain("clock");
+        assertThatIllegalArgumentException().isThrownBy(() -> read(text, options + ", time none"));
         assertThat(SavedDelayFile.list(folder, text, options).summary()).doesNotContain("clock");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.StallCauses;
 import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
@@ -55,7 +56,8 @@ class ComparisonTest {
         ComparedRuns.Builder compared = new ComparedRuns.Builder();
         for (int i = 0; i < runs.size(); i++) {
             // as runs of several instances that kept only their medians
-            compared.instances.add(runs.get(i), 2, StallCauses.of(Key::byDefault));
+            compared.instances.add(
+                    runs.get(i), 2, StallCauses.of(Key::byDefault, SettingTraits.ofValues(Key::byDefault)));
             compared.add(
                     runs.get(i), Stream.of(Key.values()).map(Key::byDefault).toList(), decided.get(i));
         }

@@ -2,7 +2,9 @@ package dev.earshot.experiments.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.RequiredKeys;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.Toys;
 import dev.earshot.experiments.run.ExperimentRunner;
@@ -75,6 +77,59 @@ class KnownTruthTest {
             }
         });
         assertThat(counts.keySet()).contains("intervals").anyMatch(what -> what.startsWith("right winner"));
+    }
+
+    /**
+     * One event makes the short timeout the better one. The truth is that of runs that begin without a warm-up and go on for
+     * ten instances' time after the event. A study moves the event, its warm-up and its end at random, often to within an instance of each
+     * other.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            crash: p0@%dms
+            pause: p0@%dms..3s¶end: majority
+            partition: p0 | p1 p2@%dms¶end: majority
+            later-loss: 0 + p0 <-> all 1¶change-at: %dms¶end: majority
+            """)
+    void a_study_whose_event_and_window_move_at_random_has_the_true_winner_or_none(String event) {
+        SplittableRandom random = new SplittableRandom(2);
+        for (int study = 0; study < 40; study++) {
+            int at = random.nextInt(100, 400);
+            int warmUp = random.nextInt(3) == 0 ? random.nextInt(500) : at - random.nextInt(-20, 100);
+            int end = Math.max(warmUp + 1, at + random.nextInt(-40, 200));
+            String fault = event.formatted(at).replace('¶', '\n') + "\n";
+            String window = "warm-up: " + (random.nextInt(8) == 0 ? warmUp / 20 : warmUp + "ms") + "\n"
+                    + (random.nextBoolean() ? "duration: " + end + "ms" : "instances: " + (1 + (end - warmUp) / 20));
+            Optional<String> answer = winnerByGap(fault + window);
+
+            if (answer.isPresent()) {
+                assertThat(answer).as(fault + window).isEqualTo(winnerByGap(fault + "duration: " + (at + 200) + "ms"));
+            }
+            count(answer.isPresent() ? "answered" : "refused");
+        }
+
+        System.out.println(event + ": " + counts);
+        assertThat(counts.values()).hasSize(2).allMatch(count -> count >= 8);
+    }
+
+    /** Without an event, the short timeout spoils phases and has the longer gaps. */
+    private static Optional<String> winnerByGap(String keys) {
+        Experiment experiment = Toys.read(
+                "protocol: ToyLastVoting\ndelay: uniform(1ms, 9ms)\nrules: plain\nmonitor: 0.01%\ntimeout: [14ms, 800ms]\ngoal: gap\nlimit: 2s\n"
+                        + keys);
+        try {
+            RequiredKeys.check(experiment, key -> true);
+        } catch (BadExperimentException e) {
+            return Optional.empty();
+        }
+        List<SettingSummary> settings = experiment.settings().stream()
+                .map(setting -> SettingSummary.of(setting, population(setting, 8)))
+                .toList();
+        Ranking ranking = Ranking.of(new Summary(experiment, settings)).get(0);
+        // the lowest estimate, so that no wide interval hides a window that was wrongly accepted
+        return ComparisonWithBest.of(settings, LatencyStatistic.GAP)
+                .filter(any -> ranking.obstacle().isEmpty())
+                .map(ranking::valueOfX);
     }
 
     private static List<Run> population(Setting setting, int size) {

@@ -131,13 +131,13 @@ class LastingFaultsTest {
     /** OneThirdRule is quicker before and after the crash, in which it decides nothing. */
     @Tag("medium")
     @Test
-    void a_stall_that_begins_in_the_warm_up_is_a_gap_from_its_end() throws InterruptedException {
+    void a_stall_that_begins_in_the_warm_up_is_a_gap_from_its_end_and_is_not_judged() throws InterruptedException {
         String stall = "n: 3; journal: 0ms; warm-up: 110ms; crash: p2@90ms..5s";
 
         Comparison comparison =
                 compare(study("ToyLastVoting", stall, "20ms", 10), study("ToyOneThirdRule", stall, "20ms", 10));
 
-        assertThat(comparison.withGoal(LatencyStatistic.GAP).regressions(TOLERANCE))
+        assertThat(comparison.withGoal(LatencyStatistic.GAP).undecided(TOLERANCE))
                 .hasSize(1);
         assertThat(comparison
                         .allSecond()
