@@ -21,13 +21,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ProgressLine(String text, String claim, String demand) {
-    private static final Pattern LINE = Pattern.compile(
-            "the good rounds of \"(.*?)\" ((?:tolerate|are not shown to tolerate) .*?)(?:(?:, in a phase|, if |; they ).*)?");
+    private static final Pattern LINE =
+            Pattern.compile("the good rounds of \"(.*?)\" ((?:tolerate|need all|are not shown to tolerate) .*?)"
+                    + "(?:(?:, in a phase|, if |; they ).*)?");
 
     private static final Pattern CRASHES = Pattern.compile("tolerate (.*) crash(?:es)?");
     private static final Pattern QUORUMS = Pattern.compile("(?:tolerate crashes while )?(.*) processes are live");
     private static final Pattern BOUND = Pattern.compile("(fewer than|at most|more than|at least) (.*)");
-    private static final Pattern ONE = Pattern.compile("(?:coord|in-turn)\\((\\d+)\\) is live");
+    private static final Pattern ONE = Pattern.compile("(?:the coordinator of phase |p)(\\d+) is live");
     private static final Pattern ALL_BUT_FIRST = Pattern.compile("all processes but the first (\\w+) are live");
     private static final Pattern ACTORS = Pattern.compile("the processes that \".*\" is about are live");
 
@@ -91,7 +92,7 @@ record ProgressLine(String text, String claim, String demand) {
             } else if (ACTORS.matcher(condition).matches()) {
                 return actors.isSubsetOf(live);
             }
-            // a condition on the state promises nothing of a given crash
+            // all n are needed, or a condition on the state promises nothing of a given crash
             return live.size() == n;
         }
 
