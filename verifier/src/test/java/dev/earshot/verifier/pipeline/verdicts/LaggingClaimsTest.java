@@ -109,7 +109,9 @@ class LaggingClaimsTest {
 
         class Silent extends Round<Integer> {
             @Override
-            public void send(Outbox<Integer> out) {}
+            public void send(Outbox<Integer> out) {
+                out.broadcast(n());
+            }
 
             @Override
             public void update(Mailbox<Integer> in) {}
@@ -139,11 +141,11 @@ class LaggingClaimsTest {
         Map<String, Verdict.Unknown> open = open(maker, claims);
 
         assertThat(open).containsOnlyKeys(causes.keySet());
-        causes.forEach((claim, cause) -> assertThat(open.get(claim).why())
+        open.forEach((claim, verdict) -> assertThat(verdict.why())
                 .as(claim)
                 .isEqualTo("it is proved of the results that processes compute, but not of one that a process is told"
-                        + " by another: it reads " + cause + " beside a result, and a process that is told while it"
-                        + " lags has the state of an earlier round"));
+                        + " by another: it reads " + causes.get(claim) + " beside a result, and a process that is told"
+                        + " while it lags has the state of an earlier round"));
         String[] exempt = Pattern.compile("\"([^\"]+)\"")
                 .matcher(open.values().iterator().next().hint())
                 .results()
