@@ -328,11 +328,6 @@ public final class Spec<P> {
      * present outputs and not about results, which are first outputs, and each verdict says so. Nobody is told a result,
      * and {@link Consensus#agreement()} cannot be claimed.
      *
-     * <pre>{@code
-     * spec.property("one holder", g -> g.count(p -> p.output().isPresent()) <= 1);
-     * spec.allowChangingOutputs();
-     * }</pre>
-     *
      * @since 0.11.0
      */
     public void allowChangingOutputs() {
