@@ -108,6 +108,19 @@ class HarmlessEditsTest {
         }
     }
 
+    @Tag("heavy")
+    @Test
+    void good_rounds_name_a_parameter_that_the_constructor_only_computes_with() throws IOException {
+        Variant computed = Variant.of("AllButF");
+        try (CompiledVariants compiled = new CompiledVariants(List.of(computed), folder)) {
+            DerivedRounds derived = derived(compiled.protocol(computed));
+
+            assertThat(derived.isProved()).isTrue();
+            assertThat(derived.crashes()).contains("at most f");
+            assertThat(derived.java()).contains("g.n() - (p.fatal - 1)");
+        }
+    }
+
     private static DerivedRounds derived(Protocol<?> protocol) {
         Report report = new Verifier().deriving().verify(protocol);
         return report.details().terminations().derived().get(0);

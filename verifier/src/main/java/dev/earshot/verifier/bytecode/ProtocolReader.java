@@ -95,7 +95,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     /** What a reader of reports should know besides; once all is read. */
     List<String> notes() {
-        return Stream.concat(output.note().stream(), prints.note().stream()).toList();
+        return Stream.concat(
+                        output.note().filter(any -> !protocol.spec().allowsChangingOutputs()).stream(),
+                        prints.note().stream())
+                .toList();
     }
 
     /** When the rounds close; once all is read. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Writes a condition on a round in words, and as the arguments of {@code when}. */
@@ -32,11 +33,16 @@ public final class ConditionText {
 
     private final ConditionOrder order;
     private final String coordinator;
+    private final UnaryOperator<String> parameters;
 
-    /** @param coordinator Java for the coordinator of {@code p} */
-    ConditionText(ConditionOrder order, String coordinator) {
+    /**
+     * @param coordinator Java for the coordinator of {@code p}
+     * @param parameters gives Java for a parameter of {@code p}
+     */
+    ConditionText(ConditionOrder order, String coordinator, UnaryOperator<String> parameters) {
         this.order = order;
         this.coordinator = coordinator;
+        this.parameters = parameters;
     }
 
     /** As in "the coordinator hears a majority". */
@@ -80,7 +86,7 @@ public final class ConditionText {
                 .toList();
     }
 
-    private static Conjunct eachHears(CountThreshold threshold) {
+    private Conjunct eachHears(CountThreshold threshold) {
         String words = "each hears " + amount(threshold);
         Map<CountThreshold, String> named = Map.of(
                 CountThreshold.ALL,
@@ -92,22 +98,22 @@ public final class ConditionText {
         return Optional.ofNullable(named.get(threshold))
                 .or(() -> share(threshold).map(share -> "moreThan" + share.arguments()))
                 .map(predicate -> new Conjunct(words, "PerRound." + predicate))
-                .orElseGet(() -> Conjunct.ofEach(words, threshold.java("g.heardCount(p)")));
+                .orElseGet(() -> Conjunct.ofEach(words, threshold.java("g.heardCount(p)", parameters)));
     }
 
     private Conjunct coordinatorHears(CountThreshold threshold) {
         String words = "the coordinator hears " + amount(threshold);
         return threshold.equals(CountThreshold.MAJORITY)
                 ? new Conjunct(words, "PerRound.coordinatorHearsMajority(p -> " + coordinator + ")")
-                : Conjunct.ofEach(words, threshold.java("g.heardCount(g.at(" + coordinator + "))"));
+                : Conjunct.ofEach(words, threshold.java("g.heardCount(g.at(" + coordinator + "))", parameters));
     }
 
-    private static Conjunct heardByAll(CountThreshold threshold) {
+    private Conjunct heardByAll(CountThreshold threshold) {
         return threshold.equals(CountThreshold.SOME)
                 ? new Conjunct("some process is heard by all", "PerRound.nonEmptyKernel()")
                 : Conjunct.ofEach(
                         "all have " + amount(threshold) + " in common",
-                        threshold.java("g.count(q -> g.forAll(r -> g.heard(r, q)))"));
+                        threshold.java("g.count(q -> g.forAll(r -> g.heard(r, q)))", parameters));
     }
 
     private static String amount(CountThreshold threshold) {

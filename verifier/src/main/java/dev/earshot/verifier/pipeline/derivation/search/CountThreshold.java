@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -129,44 +130,49 @@ record CountThreshold(long factor, boolean isStrict, Term bound) {
     }
 
     /** That the count meets it, as Java in which {@code g} is the state and {@code p} a process. */
-    String java(String count) {
-        return (factor == 1 ? "" : factor + " * ") + count + (isStrict ? " > " : " >= ") + text(bound, "g.n()", "p.");
+    String java(String count, UnaryOperator<String> parameters) {
+        return (factor == 1 ? "" : factor + " * ")
+                + count
+                + (isStrict ? " > " : " >= ")
+                + text(bound, "g.n()", parameters);
     }
 
     /** As in "at least n - f". */
     String words() {
-        String amount = factor == 1 ? text(bound, "n", "") : operand(bound, "n", "") + "/" + factor;
+        String amount = factor == 1
+                ? text(bound, "n", UnaryOperator.identity())
+                : operand(bound, "n", UnaryOperator.identity()) + "/" + factor;
         return (isStrict ? "more than " : "at least ") + amount;
     }
 
-    /** @param owner what precedes the name of a parameter */
-    private static String text(Term term, String n, String owner) {
+    /** @param parameter writes a parameter, given its name */
+    private static String text(Term term, String n, UnaryOperator<String> parameter) {
         if (!(term instanceof Apply apply)) {
             return String.valueOf(((Literal) term).value());
         }
         if (apply.symbol() instanceof Function function) {
-            return function.equals(Function.N) ? n : owner + Vocabulary.fieldOf(function);
+            return function.equals(Function.N) ? n : parameter.apply(Vocabulary.fieldOf(function));
         }
         if (!apply.is(Operator.ADD)) {
-            return operand(apply.argument(0), n, owner)
+            return operand(apply.argument(0), n, parameter)
                     + (apply.is(Operator.MUL) ? " * " : " / ")
-                    + operand(apply.argument(1), n, owner);
+                    + operand(apply.argument(1), n, parameter);
         }
         StringJoiner added = new StringJoiner(" + ").setEmptyValue("0");
         StringBuilder subtracted = new StringBuilder();
         for (Term summand : apply.arguments()) {
             Term number = summand instanceof Apply product && product.is(Operator.MUL) ? product.argument(0) : summand;
             if (number instanceof Literal literal && literal.value() < 0) {
-                subtracted.append(" - ").append(text(Terms.mul(-1, summand), n, owner));
+                subtracted.append(" - ").append(text(Terms.mul(-1, summand), n, parameter));
             } else {
-                added.add(text(summand, n, owner));
+                added.add(text(summand, n, parameter));
             }
         }
         return added.toString() + subtracted;
     }
 
-    private static String operand(Term term, String n, String owner) {
-        String text = text(term, n, owner);
+    private static String operand(Term term, String n, UnaryOperator<String> parameter) {
+        String text = text(term, n, parameter);
         return term instanceof Apply apply && apply.symbol() instanceof Operator ? "(" + text + ")" : text;
     }
 }

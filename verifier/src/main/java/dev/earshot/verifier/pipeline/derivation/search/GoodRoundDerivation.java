@@ -74,7 +74,8 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
         List<GroupSize> sizes = List.copyOf(bySize.keySet());
         this.perPhase = protocol.roundOrder().perPhase();
         this.order = new ConditionOrder(CountThreshold.ofGuards(system), sizes, role.isPresent());
-        this.text = new ConditionText(order, role.map(CoordinatorRole::java).orElse(""));
+        this.text = new ConditionText(
+                order, role.map(CoordinatorRole::java).orElse(""), new ParameterAccess(protocol)::java);
         this.groups = new FilterGroups<>(
                 sizes,
                 order,

@@ -46,7 +46,7 @@ class ConditionOrderTest {
         Term rounded = Terms.div(Terms.mul(2, Terms.n()), Terms.integer(3));
         ConditionOrder order = new ConditionOrder(List.of(new CountThreshold(1, true, rounded)), SIZES, false);
 
-        assertThat(new ConditionText(order, "").java(order.stable(order.every() & ~1)))
+        assertThat(new ConditionText(order, "", name -> "p." + name).java(order.stable(order.every() & ~1)))
                 .containsExactly("PerRound.uniformMoreThan(2, 3)");
     }
 
@@ -55,7 +55,8 @@ class ConditionOrderTest {
         Term allButOne = Terms.sub(Terms.n(), Terms.integer(1));
         ConditionOrder order = new ConditionOrder(List.of(new CountThreshold(1, false, allButOne)), SIZES, true);
 
-        assertThat(new ConditionText(order, "p.coord()").java(order.closed(new RoundCondition(0, 2, 0, false, false))))
+        assertThat(new ConditionText(order, "p.coord()", name -> "p." + name)
+                        .java(order.closed(new RoundCondition(0, 2, 0, false, false))))
                 .containsExactly(
                         "\"the coordinator hears at least n - 1\", g -> g.forAll(p -> g.heardCount(g.at(p.coord())) >= g.n() - 1)");
     }
