@@ -27,10 +27,12 @@ import dev.earshot.verifier.logic.transition.ConstantFields;
 import dev.earshot.verifier.logic.transition.DeepStack;
 import dev.earshot.verifier.logic.transition.Definedness;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
+import dev.earshot.verifier.logic.transition.HelperCall;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.logic.transition.Presence;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,6 +107,43 @@ public final class Reader {
     @Internal
     public Optional<String> source(Protocol<?> protocol, CodePlace place) {
         return new SourceLines(roots).line(protocol.type(), place);
+    }
+
+    /**
+     * The source file of a place in the algorithm, if it is found.
+     *
+     * @hidden
+     */
+    @Internal
+    public Optional<Path> sourceFile(Protocol<?> protocol, CodePlace place) {
+        return new SourceLines(roots).file(protocol.type(), place);
+    }
+
+    /**
+     * The calls of the author's own methods, over the state of the system to be proved; none if the code is refused. They
+     * come from a reading of their own, so they change no formula of a proof.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<HelperCall> helperCalls(Protocol<?> protocol) {
+        return DeepStack.call(() -> {
+            List<HelperReader> helpers = new ArrayList<>();
+            Reading reading = reading(
+                    protocol,
+                    Purpose.PROOF,
+                    machine -> helpers.add(new HelperReader(machine)),
+                    rule -> {},
+                    Optional.empty(),
+                    Set.of());
+            if (reading.system().isEmpty()) {
+                return List.of();
+            }
+            UnaryOperator<Term> restated = Presence.restating(reading.read().orElseThrow(), reading.orElseThrow());
+            return helpers.get(0).calls().stream()
+                    .map(call -> call.map(restated))
+                    .toList();
+        });
     }
 
     Reading read(Protocol<?> protocol, Set<String> told, Runnable checkpoint) {

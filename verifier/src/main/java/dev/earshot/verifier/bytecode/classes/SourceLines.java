@@ -32,15 +32,25 @@ public final class SourceLines {
             return Optional.empty();
         }
         for (Path root : candidates(owner)) {
-            List<String> lines =
-                    lines(root.resolve(Objects.requireNonNullElse(place.packageName(), owner.getPackageName())
-                                    .replace('.', '/'))
-                            .resolve(place.file()));
+            List<String> lines = lines(below(root, owner, place));
             if (place.line() <= lines.size()) {
                 return Optional.of(lines.get(place.line() - 1));
             }
         }
         return Optional.empty();
+    }
+
+    public Optional<Path> file(Class<?> owner, CodePlace place) {
+        return candidates(owner).stream()
+                .map(root -> below(root, owner, place))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    private static Path below(Path root, Class<?> owner, CodePlace place) {
+        return root.resolve(Objects.requireNonNullElse(place.packageName(), owner.getPackageName())
+                        .replace('.', '/'))
+                .resolve(place.file());
     }
 
     private List<Path> candidates(Class<?> owner) {

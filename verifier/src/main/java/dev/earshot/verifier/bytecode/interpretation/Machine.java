@@ -49,6 +49,8 @@ public final class Machine {
     public boolean doubtsFailures;
     /** May replace the arguments of each call that is read. */
     public BiFunction<ClassFiles.Code, List<Val>, List<Val>> onCall = (code, arguments) -> arguments;
+    /** Is told what each call that is read gives, unless it is void. */
+    public Returns onReturn = (code, arguments, result) -> {};
     /** Reads loops and streams. */
     public Loop.Iteration iteration;
 
@@ -93,6 +95,11 @@ public final class Machine {
         return senders.get(depth);
     }
 
+    /** Watches calls, and changes nothing that is read. */
+    public interface Returns {
+        void note(ClassFiles.Code code, List<Val> arguments, Val result);
+    }
+
     /** Thrown where a call does not return: what follows it is not executed. */
     public static final class NeverReturns extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -129,6 +136,9 @@ public final class Machine {
         }
         if (caller != null) {
             target.called(code, arguments, result);
+            if (result != null) {
+                onReturn.note(code, arguments, result);
+            }
         }
         return result;
     }
