@@ -48,6 +48,10 @@ jobs:
           fetch-depth: 0 # the previous release is built from the history
           persist-credentials: false
       - uses: ./.github/actions/setup
+      - if: matrix.run == '.ci/run tlc'
+        run: |
+          curl -fsSL -o /tmp/tla2tools.jar https://github.com/tlaplus/tlaplus/releases/download/v1.8.0/tla2tools.jar
+          echo EARSHOT_TLC=/tmp/tla2tools.jar >>"$GITHUB_ENV"
       - run: ${{ matrix.run }}
       - if: failure()
         uses: actions/upload-artifact@v7
@@ -70,6 +74,7 @@ jobs:
           - .ci/run lint transcripts
           - .ci/run neighbours adoption manual jdk
           - .ci/run slow
+          - .ci/run tlc
           - .ci/run tools && .ci/heavy --workers 4 --slice 0/8
           - .ci/run tools && .ci/heavy --workers 4 --slice 1/8
           - .ci/run tools && .ci/heavy --workers 4 --slice 2/8

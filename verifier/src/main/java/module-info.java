@@ -34,11 +34,15 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.bytecode.order to
             dev.earshot.cli;
+    exports dev.earshot.verifier.evidence to
+            dev.earshot.cli;
     exports dev.earshot.verifier.explore.search to
             dev.earshot.cli;
     exports dev.earshot.verifier.explore.termination to
             dev.earshot.cli;
     exports dev.earshot.verifier.pipeline.pasting to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.pipeline.setup to
             dev.earshot.cli;
     exports dev.earshot.verifier.prove.cache to
             dev.earshot.cli;
@@ -49,6 +53,8 @@ open module dev.earshot.verifier {
     exports dev.earshot.verifier.report.diagram to
             dev.earshot.cli;
     exports dev.earshot.verifier.report.launch to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.tla to
             dev.earshot.cli;
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;

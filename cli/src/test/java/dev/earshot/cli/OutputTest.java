@@ -114,7 +114,7 @@ class OutputTest {
     private static final List<List<String>> WRITING = List.of(
             List.of("verify", "TwoPhaseCommit", "--cases", "1", "--out"),
             List.of("explore", "TwoPhaseCommit", "--n", "2", "--out"),
-            List.of("show", "TwoPhaseCommit", "--smt"),
+            List.of("verify", "TwoPhaseCommit", "--evidence"),
             List.of("sample", "OneThirdRule", "--n", "3", "--rounds", "10", "--out"),
             List.of("run", "OneThirdRule", "--n", "3", "--inputs", "1,1,1", "--out"),
             List.of("simulate", "OneThirdRule", "--n", "3", "--inputs", "1,1,1", "--out"),

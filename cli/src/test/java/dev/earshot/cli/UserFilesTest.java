@@ -55,7 +55,8 @@ class UserFilesTest {
             explore OneThirdRule --n 2 --out o --format json        :: o/explored.json
             explore OneThirdRule --n 2 --out o --format junit       :: o/TEST-explored.xml
             explore OneThirdRule --n 2 --out o --format html        :: o/explored.html
-            show OneThirdRule --smt o                               :: o/OneThirdRule-manifest.json
+            verify OneThirdRule --quick --evidence o                :: o/README.md
+            verify OneThirdRule --quick --evidence o                :: o/tla/OneThirdRule.tla
             simulate OneThirdRule --n 3 --record r.json             :: r.json
             sample OneThirdRule --n 3 --rounds 9 --shard 0/2 --out o :: o/shards/sample-0-of-2.shard
             replay run.json --picture p.svg                         :: p.svg

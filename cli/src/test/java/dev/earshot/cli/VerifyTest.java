@@ -199,7 +199,7 @@ class VerifyTest {
         assertThat(ran.exit()).isEqualTo(3);
 
         Ran shown = earshot("show", "mine.Hasty", "--classpath", "classes");
-        assertThat(shown.out()).contains("Hasty.java:18").endsWith("RESULT obligations=0 scripts=0 refused=1\n");
+        assertThat(shown.out()).contains("Hasty.java:18").endsWith("RESULT obligations=0 refused=1\n");
         assertThat(shown.exit()).isEqualTo(3);
     }
 
@@ -266,38 +266,8 @@ class VerifyTest {
 
     @Tag("medium")
     @Test
-    void what_is_read_and_what_is_to_be_proved_is_shown_and_written_as_scripts() throws IOException {
+    void what_is_read_and_what_is_to_be_proved_is_shown() {
         Golden.compare("show.txt", placeless(earshot("show", "OneThirdRule").both()));
-
-        Ran ran = earshot("show", "TwoPhaseCommit", "--smt", "smt", "--format", "json");
-        JsonNode show = new ObjectMapper().readTree(ran.out()).get("show");
-        List<String> named = new ArrayList<>();
-        show.get("obligations").forEach(goal -> goal.get("files").forEach(file -> named.add(file.textValue())));
-        JsonNode manifest =
-                new ObjectMapper().readTree(Files.readString(folder.resolve("smt/TwoPhaseCommit-manifest.json")));
-        List<String> needed = new ArrayList<>();
-        manifest.get("obligations").forEach(goal -> scripts(goal.get("anyOf"), needed));
-        assertThat(manifest.get("format").textValue()).isEqualTo("earshot-scripts/1");
-        assertThat(manifest.get("obligations")).hasSize(show.get("obligations").size());
-        assertThat(needed.stream().map(file -> "smt/" + file)).isNotEmpty().containsExactlyElementsOf(named);
-        assertThat(kept("smt")).hasSize(named.size() + 1);
-        assertThat(named)
-                .allSatisfy(file -> assertThat(folder.resolve(file))
-                        .content()
-                        .startsWith("; ")
-                        .endsWith("(check-sat)\n"));
-    }
-
-    private static void scripts(JsonNode ways, List<String> found) {
-        for (JsonNode way : ways) {
-            for (JsonNode part : way.get("allOf")) {
-                if (part.isTextual()) {
-                    found.add(part.textValue());
-                } else {
-                    scripts(part.get("anyOf"), found);
-                }
-            }
-        }
     }
 
     @Tag("medium")

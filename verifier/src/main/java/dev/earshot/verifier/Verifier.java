@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.pipeline.Verifications;
 import dev.earshot.verifier.pipeline.setup.InferenceMode;
+import dev.earshot.verifier.pipeline.setup.ProofArchive;
 import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationMode;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
@@ -134,6 +135,16 @@ public final class Verifier {
      */
     public Verifier withLemmas(Path folder, boolean saves) {
         return new Verifier(setup.with(InferenceMode.PROVE, Optional.of(new LemmaDirectory(folder, saves))));
+    }
+
+    /**
+     * A new verifier with the settings of this one that proves everything anew, and puts its proofs into the archive.
+     *
+     * @hidden
+     */
+    @Internal
+    public Verifier archiving(ProofArchive archive) {
+        return new Verifier(setup.with(archive));
     }
 
     /**

@@ -30,7 +30,6 @@ public enum OutputKind {
     ATTEMPTS("a list of attempts", "\\Aprotocol\tstage\tkind\t"),
     LEMMAS("a lemma file", "(?m)^earshot-lemmas [0-9]"),
     SCRIPT("a script for a solver", "(?m)^\\(set-(option|logic) "),
-    MANIFEST("a list of scripts", "\"format\"\\s*:\\s*\"earshot-scripts/"),
     ORIGIN("the origin of a study", "(?m)^content of Earshot: |^later-loss: \\[.*\\R^timeout: \\[.*\\R^close: \\["),
     SHARD("a shard", "(?m)^earshot-shard/|\\A\\x00"),
     RUNS("a table of runs", "\\A(?=.*\\bcell\\b)(?=.*\\brepetition\\b)(?=.*\\bseed\\b)"),

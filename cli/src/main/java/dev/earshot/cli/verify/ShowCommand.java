@@ -13,7 +13,6 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.variation.Extract;
 import dev.earshot.verifier.variation.Extract.Goal;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,19 +43,8 @@ public final class ShowCommand extends Question {
                             + " class that list does not print.")
     List<String> parameters = List.of();
 
-    @Option(
-            names = "--smt",
-            paramLabel = "DIR",
-            description =
-                    "Write each part of each obligation to this folder, as a script for any SMT-LIB 2 solver; what is"
-                            + " proved is answered by unsat. A manifest says which parts are alternatives.")
-    Path folder;
-
     @Override
     protected Answer answer(Console console) {
-        if (folder != null) {
-            console.folders().take(console, folder, "--smt");
-        }
         Class<?> type = Protocols.findProvable(name, classPath.get(console, name));
         Protocol<?> protocol = Protocols.load(type, new ParameterOption(parameters).forSomeGroup(type));
         Extract extract = Extract.of(SourceFolders.reader(console.directory()), protocol);
@@ -65,37 +53,26 @@ public final class ShowCommand extends Question {
         data.put(AnswerFormat.ORIGIN, protocol.origin());
         data.put("refusals", extract.refusals().stream().map(it -> it.text()).toList());
         data.put("relations", extract.relations().lines().toList());
-        return extract.refusals().isEmpty() ? shown(console, protocol, extract, data) : refused(extract, data);
+        return extract.refusals().isEmpty() ? shown(protocol, extract, data) : refused(extract, data);
     }
 
-    private Answer shown(Console console, Protocol<?> protocol, Extract extract, Map<String, Object> data) {
+    private static Answer shown(Protocol<?> protocol, Extract extract, Map<String, Object> data) {
         List<Goal> goals = extract.goals();
-        List<List<String>> files =
-                folder == null ? List.of() : new Scripts(console, folder, protocol.name()).write(extract);
         List<List<String>> rows = new ArrayList<>();
         List<Object> obligations = new ArrayList<>();
-        int scripts = 0;
-        for (int i = 0; i < goals.size(); i++) {
-            Goal goal = goals.get(i);
+        for (Goal goal : goals) {
             rows.add(List.of("  " + goal.name(), goal.where().toString()));
             Map<String, Object> obligation = new LinkedHashMap<>();
             obligation.put("name", goal.name());
             obligation.put("claim", goal.claim());
             obligation.put("at", goal.where().toString());
-            obligation.put("files", folder == null ? List.of() : files.get(i));
             obligations.add(obligation);
-            scripts += folder == null ? 0 : files.get(i).size();
         }
         data.put("obligations", obligations);
         data.put(AnswerFormat.CLASSES, protocol.identity());
-        String text = extract.relations() + "\n" + Words.count(goals.size(), "obligation") + "\n" + Table.of(rows)
-                + (folder == null
-                        ? ""
-                        : "\n" + Words.count(scripts, "script") + " in " + folder + "\n" + "which are needed:  "
-                                + folder.resolve(protocol.name() + "-manifest.json") + "\n");
+        String text = extract.relations() + "\n" + Words.count(goals.size(), "obligation") + "\n" + Table.of(rows);
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("obligations", goals.size());
-        summary.put("scripts", scripts);
         summary.put("refused", 0);
         return new Answer(Exit.HOLDS, text, data, summary);
     }
@@ -107,7 +84,6 @@ public final class ShowCommand extends Question {
         data.put("obligations", List.of());
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("obligations", 0);
-        summary.put("scripts", 0);
         summary.put("refused", extract.refusals().size());
         return new Answer(Exit.BAD_INPUT, text.toString(), data, summary);
     }

@@ -45,7 +45,7 @@ class StagesTest {
     private static final String LINT = "mvn -B -Pmedium -Darchive.phase=none -Dtest=LintTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -pl maven/lint -am verify";
     private static final String TRANSCRIPTS = "mvn -B -Pheavy -Dgroups=transcripts -pl cli -am verify";
-    private static final String SLOW = "after previous.jar mvn -B -Pheavy -Dgroups=slow & !catalogue & !heavy verify";
+    private static final String SLOW = "after previous.jar mvn -B -Pheavy -Dgroups=slow & !catalogue & !heavy & !tlc verify";
     private static final String JDK = "mvn -B on a newer JDK";
 
     /** The calls of each group of stages. */
@@ -56,7 +56,8 @@ class StagesTest {
             List.of(FORMAT, LINT),
             List.of(TRANSCRIPTS),
             List.of("neighbours", "builds surefire_2_22 surefire_3_5", "manual", JDK),
-            List.of("previous-release", SLOW));
+            List.of("previous-release", SLOW),
+            List.of("mvn -B -Pheavy -Dgroups=tlc -pl cli -am verify"));
 
     private static List<String> calls(List<List<String>> groups) {
         return groups.stream().flatMap(List::stream).toList();
@@ -331,14 +332,15 @@ class StagesTest {
                         "adoption",
                         "manual",
                         "jdk",
-                        "slow");
+                        "slow",
+                        "tlc");
         assertThat(List.of(help, list, run(List.of("bash", ".ci/release", "--help"))))
                 .allMatch(ran -> ran.exit() == 0 && ran.calls().isEmpty());
         assertThat(ci("format", "biuld"))
                 .isEqualTo(new Ran(
                         3,
                         "error: 'biuld' is neither an option nor a stage; the stages are changed, tools, format, previous, build,"
-                                + " catalogue, lint, transcripts, neighbours, adoption, manual, jdk, slow\n",
+                                + " catalogue, lint, transcripts, neighbours, adoption, manual, jdk, slow, tlc\n",
                         List.of()));
     }
 
@@ -374,6 +376,7 @@ class StagesTest {
         builder.environment().put("TMPDIR", home.toString());
         builder.environment().put("HOME", home.toString());
         builder.environment().put("PATH", home.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+        builder.environment().put("EARSHOT_TLC", "tla2tools.jar");
         builder.environment().putAll(environment);
         Process process = builder.start();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -14,10 +14,12 @@ import dev.earshot.verifier.pipeline.advice.TerminationDiagnoses;
 import dev.earshot.verifier.pipeline.crosscheck.CrossCheckRunner;
 import dev.earshot.verifier.pipeline.crosscheck.ReadProtocol;
 import dev.earshot.verifier.pipeline.derivation.ClaimProver;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.search.ProofAttempt;
 import dev.earshot.verifier.pipeline.search.ProofModel;
 import dev.earshot.verifier.pipeline.search.ProofStages;
 import dev.earshot.verifier.pipeline.search.SystemProofs;
+import dev.earshot.verifier.pipeline.setup.OptionalStep;
 import dev.earshot.verifier.pipeline.setup.TerminationHelp;
 import dev.earshot.verifier.pipeline.setup.VerificationMode;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
@@ -109,6 +111,14 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
 
         Admitted<P> admitted = admitted(read);
 
+        setup.archive()
+                .filter(any -> setup.runs(OptionalStep.SECOND_SOLVER))
+                .ifPresent(it -> it.keep(
+                        problem(admitted).system(),
+                        admitted.model().selected(),
+                        problem(admitted).prover(),
+                        certificates));
+
         // 6. Add advice and notes, which hold no verdict back.
         ProofAttempt<P> attempt = admitted.attempt();
         ProvisionalVerdicts provisional = admitted.provisional();
@@ -165,6 +175,10 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private ProofProblem<P> problem(Admitted<P> admitted) {
+        return admitted.attempt().proofs().problem();
+    }
+
     /** What the search has found so far. */
     private SearchFindings<P> findings(ProofStages.Result<P> result) {
         SystemProofs<P> proofs = result.attempt().proofs();
@@ -210,6 +224,12 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
                                 .allMatch(each -> each.verdict().isGood()))
                 .orElse(new Verdict.Unknown(
                         "the claim cannot be read, or an invariant is not proved", Optional.empty(), ""));
+        admitted.ifPresent(it -> setup.archive()
+                .ifPresent(archive -> archive.keepDerived(
+                        claim,
+                        problem(it).system(),
+                        problem(it).prover(),
+                        verdict.isGood() ? certificates : Map.of())));
         return new ClaimProver.Result(
                 verdict, admitted.filter(any -> verdict.isGood()).flatMap(it -> {
                     SystemProofs<P> proofs = it.attempt().proofs();

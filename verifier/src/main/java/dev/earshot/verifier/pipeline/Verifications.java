@@ -48,7 +48,7 @@ public final class Verifications {
     private static VerificationSetup remembering(Protocol<?> protocol, VerificationSetup setup) {
         return setup.help() == TerminationHelp.DERIVATION
                         && setup.store().isNone()
-                        && setup.second().isEmpty()
+                        && !setup.needsCertificates()
                         && TerminationDiagnoses.lacksTermination(protocol)
                         && !ProtocolStructure.whole(protocol).isSequence()
                 ? setup.with(ProofStore.inMemory())

@@ -1,21 +1,13 @@
 package dev.earshot.verifier.variation;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.transition.RoundSystem;
-import dev.earshot.verifier.prove.obligation.ComposedObligations;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
-import dev.earshot.verifier.prove.session.SmallestGroups;
-import dev.earshot.verifier.prove.smt.Outcome;
-import dev.earshot.verifier.prove.smt.Part;
-import dev.earshot.verifier.prove.smt.Prover;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,40 +58,4 @@ public final class Extract {
      * @param where the line of the claim, or of the operation that must be defined
      */
     public record Goal(String name, String claim, Place where) {}
-
-    /**
-     * The ways in which the goal can be shown, one of which is enough; usually there is one. The name says which of
-     * several alternatives is shown. A goal that a small group refutes in its own round is given with the earlier
-     * rounds of its phase.
-     *
-     * @throws IllegalArgumentException if there is no such goal
-     */
-    public List<Part.Way> ways(Goal goal) {
-        ProofObligation wanted = obligations.stream()
-                .filter(obligation -> obligation.name().equals(goal.name()))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException(className + " has no obligation \"" + goal.name() + "\""));
-        Prover prover = new Prover(Options.usual().proving());
-        List<Part.Way> ways = new ArrayList<>();
-        List<Sequent> sequents = new ComposedObligations(system.orElseThrow())
-                .of(wanted)
-                .filter(any -> isRefuted(prover, wanted.alternatives().get(0)))
-                .map(composed -> List.of(composed.sequent()))
-                .orElse(wanted.alternatives());
-        for (Sequent sequent : sequents) {
-            ways.add(new Part.Way(sequent.goal().label(), prover.parts(sequent)));
-        }
-        return ways;
-    }
-
-    private boolean isRefuted(Prover prover, Sequent sequent) {
-        return !(prover.glance(sequent) instanceof Outcome.Proved)
-                && prover.searched(
-                                List.of(sequent),
-                                SmallestGroups.of(prover, system.orElseThrow()).least())
-                        .get(0)
-                        .refuted()
-                        .isPresent();
-    }
 }

@@ -48,7 +48,7 @@ public enum OptionalStep {
     /** The claims on tolerated crashes, and {@code decidesByMajority}, get verdicts. */
     CRASH_AND_MAJORITY_VERDICTS(PART),
 
-    /** The second solver of the setup, if it has one, is asked now. A sequence asks it about the proofs of its parts. */
+    /** The second solver of the setup, if it has one, is asked now, and its archive is filled. A sequence does both for its parts. */
     SECOND_SOLVER(PART),
 
     // The advice

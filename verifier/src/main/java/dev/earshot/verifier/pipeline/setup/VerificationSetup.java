@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param help what it finds out about termination
  * @param mode what the verification is for; the options add {@link VerificationMode#QUICK}
  * @param last what is tried before a search, under {@code watch}
+ * @param archive gets the final proofs, all of which must then be made anew
  */
 public record VerificationSetup(
         Options options,
@@ -28,7 +29,8 @@ public record VerificationSetup(
         Optional<LemmaDirectory> lemmas,
         TerminationHelp help,
         VerificationMode mode,
-        Optional<LastFindings> last) {
+        Optional<LastFindings> last,
+        Optional<ProofArchive> archive) {
     /** One for a full verification that does not diagnose. */
     public VerificationSetup(
             Options options,
@@ -48,6 +50,7 @@ public record VerificationSetup(
                 lemmas,
                 TerminationHelp.NONE,
                 VerificationMode.FULL,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -59,38 +62,83 @@ public record VerificationSetup(
     /** The setup for a verification within this one, of which the user sees only what it leads to. */
     public VerificationSetup within(VerificationMode inner) {
         return new VerificationSetup(
-                options, Progress.none(), reader, store, second, inference, lemmas, TerminationHelp.NONE, inner, last);
+                options,
+                Progress.none(),
+                reader,
+                store,
+                second,
+                inference,
+                lemmas,
+                TerminationHelp.NONE,
+                inner,
+                last,
+                archive);
     }
 
     /** The same in this mode. */
     public VerificationSetup with(VerificationMode other) {
-        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, help, other, last);
+        return new VerificationSetup(
+                options, progress, reader, store, second, inference, lemmas, help, other, last, archive);
     }
 
     /** The same with this help. */
     public VerificationSetup with(TerminationHelp other) {
-        return new VerificationSetup(options, progress, reader, store, second, inference, lemmas, other, mode, last);
+        return new VerificationSetup(
+                options, progress, reader, store, second, inference, lemmas, other, mode, last, archive);
     }
 
     /** The same with this store. */
     public VerificationSetup with(ProofStore other) {
-        return new VerificationSetup(options, progress, reader, other, second, inference, lemmas, help, mode, last);
+        return new VerificationSetup(
+                options, progress, reader, other, second, inference, lemmas, help, mode, last, archive);
     }
 
     /** The same, which tries these findings first, and adds its own. */
     public VerificationSetup with(LastFindings other) {
         return new VerificationSetup(
-                options, progress, reader, store, second, inference, lemmas, help, mode, Optional.of(other));
+                options, progress, reader, store, second, inference, lemmas, help, mode, Optional.of(other), archive);
     }
 
     /** The same with this inference, and these saved lemmas for it. */
     public VerificationSetup with(InferenceMode other, Optional<LemmaDirectory> saved) {
-        return new VerificationSetup(options, progress, reader, store, second, other, saved, help, mode, last);
+        return new VerificationSetup(options, progress, reader, store, second, other, saved, help, mode, last, archive);
+    }
+
+    /** The same with this archive. It has no store, which keeps that an obligation was proved but not how. */
+    public VerificationSetup with(ProofArchive proofs) {
+        return new VerificationSetup(
+                options,
+                progress,
+                reader,
+                ProofStore.none(),
+                second,
+                inference,
+                lemmas,
+                help,
+                mode,
+                last,
+                Optional.of(proofs));
+    }
+
+    /** Whether the certificate of each proof is needed, so that none may come from a store. */
+    public boolean needsCertificates() {
+        return second.isPresent() || archive.isPresent();
     }
 
     /** The setup for the proof of derived good rounds, whose specification has the inferred lemmas already. */
     public VerificationSetup ofDerived() {
-        return new VerificationSetup(options, progress, reader, store, Optional.empty(), inference, Optional.empty())
+        return new VerificationSetup(
+                        options,
+                        progress,
+                        reader,
+                        store,
+                        Optional.empty(),
+                        inference,
+                        Optional.empty(),
+                        help,
+                        mode,
+                        Optional.empty(),
+                        archive)
                 .within(VerificationMode.TRIAL);
     }
 

@@ -119,10 +119,9 @@ public final class ClaimVerdicts<P extends RoundProcess<?, ?>> {
     }
 
     private ProofsToCheck toCheck(SearchFindings<P> findings, ProvisionalVerdicts provisional) {
-        // beside a second solver no proof is from the store, so each has its certificate
-        services.setup()
-                .second()
-                .ifPresent(any -> certificates.putAll(findings.decisions().certificates()));
+        if (services.setup().needsCertificates()) {
+            certificates.putAll(findings.decisions().certificates());
+        }
         return new ProofsToCheck(
                 findings.problem(),
                 findings.decisions(),

@@ -10,9 +10,7 @@ import dev.earshot.verifier.prove.reduction.Leaf;
 import dev.earshot.verifier.prove.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.prove.reduction.encoding.EncodingFeature;
 import dev.earshot.verifier.prove.smt.script.ClauseInstance;
-import dev.earshot.verifier.prove.smt.script.SmtLibWriter;
 import java.lang.ref.Reference;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -94,18 +92,6 @@ final class GuidedSolver {
             }
             return origins;
         });
-    }
-
-    /**
-     * The clauses of the leaf as a script for any SMT-LIB 2 solver with patterns; it answers as {@link #check} does.
-     */
-    String script(Leaf leaf, ClauseEncoding encoding) {
-        List<String> options = new ArrayList<>(List.of(":auto_config false", ":smt.mbqi false"));
-        if (encoding.has(EncodingFeature.MULTI_PATTERNS)) {
-            options.add(":smt.qi.max_multi_patterns " + ALL_PATTERNS);
-        }
-        return SmtLibWriter.quantified(title(leaf), Clauses.of(leaf, encoding), "with the prover's patterns", options)
-                .text();
     }
 
     /** Instances that Z3 refutes, also of clauses without variables; empty if none are found. */

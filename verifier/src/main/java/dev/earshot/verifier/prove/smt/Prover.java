@@ -4,10 +4,6 @@ import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Terms;
-import dev.earshot.verifier.prove.reduction.Choice;
-import dev.earshot.verifier.prove.reduction.Leaf;
-import dev.earshot.verifier.prove.reduction.Splitting;
-import dev.earshot.verifier.prove.reduction.Task;
 import dev.earshot.verifier.prove.reduction.Tier;
 import dev.earshot.verifier.prove.smt.script.Script;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
@@ -16,7 +12,6 @@ import dev.earshot.verifier.prove.smt.strategy.ProofStrategy.Premises;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy.Stage;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -463,32 +458,6 @@ public final class Prover {
                     .orElseGet(() -> guided.core(step.leaf(), step.guidance(), step.units())));
         }
         return labels;
-    }
-
-    /**
-     * What has to be shown for the sequent: all of these parts. The scripts have quantifiers, with the patterns that
-     * the prover uses.
-     */
-    public List<Part> parts(Sequent sequent) {
-        return parts(Splitting.tasks(ProofSearch.flattened(sequent)));
-    }
-
-    private List<Part> parts(List<Task> tasks) {
-        List<Part> parts = new ArrayList<>();
-        for (Task task : tasks) {
-            if (task instanceof Leaf leaf) {
-                parts.add(new Part.Script(guided.script(
-                        leaf, ProofStrategy.preset(settings.attempts().get(0).tier()))));
-            } else if (task instanceof Choice choice) {
-                parts.add(new Part.AnyOf(
-                        choice.goal(),
-                        choice.alternatives().stream()
-                                .map(it ->
-                                        new Part.Way(it.name(), parts(it.tasks().get())))
-                                .toList()));
-            }
-        }
-        return parts;
     }
 
     /** The solver and its version, as reports name it. */

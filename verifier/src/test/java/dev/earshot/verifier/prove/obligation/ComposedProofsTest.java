@@ -18,9 +18,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.prove.smt.Part;
 import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.variation.Extract;
 import dev.earshot.verifier.variation.Reasons;
 import java.nio.file.Path;
 import java.util.List;
@@ -179,19 +177,13 @@ class ComposedProofsTest {
 
     @Tag("medium")
     @Test
-    void explanations_and_scripts_have_the_earlier_rounds() {
+    void explanations_have_the_earlier_rounds() {
         Protocol<Relay> protocol = relay(List.of(FEW, BASE));
 
         Reasons reasons = Reasons.of(Reader.create(), protocol, ToyBudget.options(), Progress.none());
-        Extract extract = Extract.of(Reader.create(), protocol);
 
         assertThat(reasons.claims()).allMatch(reason -> reason.open().isEmpty());
         assertThat(reasons.claims().get(0).invariants()).containsKey("no base");
-        assertThat(extract.goals())
-                .filteredOn(goal -> goal.name().equals("Third keeps: few"))
-                .flatMap(extract::ways)
-                .flatMap(Part.Way::parts)
-                .anyMatch(part -> ((Part.Script) part).text().contains("ho@1"));
     }
 
     @Tag("heavy")

@@ -2,11 +2,6 @@ package dev.earshot.verifier.prove.smt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.z3.BoolExpr;
-import com.microsoft.z3.Context;
-import com.microsoft.z3.Params;
-import com.microsoft.z3.Solver;
-import com.microsoft.z3.Status;
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Role;
@@ -18,7 +13,6 @@ import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.prove.reduction.Tier;
 import dev.earshot.verifier.prove.smt.toys.OneThirdRule;
 import dev.earshot.verifier.prove.smt.toys.Toy;
-import dev.earshot.verifier.prove.smt.toys.TwoPhaseCommit;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -172,36 +166,6 @@ class SoundnessTest {
                 new Labelled("all of them", Terms.eq(Terms.count(p, Terms.apply(flag, p)), Terms.n())));
 
         assertThat(new Prover(Settings.USUAL).prove(sequent)).isInstanceOf(Outcome.Proved.class);
-    }
-
-    @Test
-    void scripts_are_answered_alike_by_a_solver_that_reads_them() {
-        Toy toy = new TwoPhaseCommit("TwoPhaseCommit", false);
-        Prover prover = new Prover(Settings.USUAL);
-        int scripts = 0;
-        for (Sequent obligation : toy.obligations()) {
-            for (Part part : prover.parts(obligation)) {
-                scripts++;
-                String script = ((Part.Script) part).text();
-                assertThat(script).contains("(set-option :smt.mbqi false)").endsWith("(check-sat)\n");
-                assertThat(answer(script)).as(script).isEqualTo(Status.UNSATISFIABLE);
-            }
-        }
-        assertThat(scripts).isEqualTo(6);
-    }
-
-    private static Status answer(String script) {
-        try (Context context = new Context()) {
-            Solver solver = context.mkSimpleSolver();
-            Params params = context.mkParams();
-            params.add("auto_config", false);
-            params.add("mbqi", false);
-            params.add("rlimit", 5_000_000);
-            solver.setParameters(params);
-            BoolExpr[] formulas = context.parseSMTLIB2String(script, null, null, null, null);
-            solver.add(formulas);
-            return solver.check();
-        }
     }
 
     @Tag("medium")
