@@ -295,7 +295,7 @@ class AnsweredStudiesTest {
 
         Ran merged = Ran.in(folder, "merge", frozen.toString(), "--out", "e");
 
-        assertThat(merged.out()).contains("ended too early for 'delay: trace(t.csv, time time_s)'");
+        assertThat(merged.out()).contains("ended too early for 'delay: trace(t.csv, time time_s, one way)'");
         assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(frozen.resolve("runs.csv"));
     }
 
