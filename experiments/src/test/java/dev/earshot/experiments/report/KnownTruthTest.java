@@ -47,7 +47,7 @@ class KnownTruthTest {
             every run hangs               | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; duration: 1s; limit: 500ms; change-at: 800ms; later-delay: 20ms
             a few runs hang               | 800  | 20  | loss: 0.05; timeout: [20ms, 200ms]; instances: 60; limit: 6s; change-at: uniform(0s, 30s); later-delay: 20ms
             a crash                       | 600  | 30  | loss: 0.01; timeout: [15ms, 25ms, 100ms]; duration: 1s; crash: p0@500ms
-            a change after the limit      | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; instances: 100; limit: 2s; change-at: 2200ms; later-delay: 20ms
+            a change after the limit      | 300  | 20  | loss: 0.05; timeout: [20ms, 60ms, 200ms]; instances: 120; limit: 2s; change-at: 2200ms; later-delay: 20ms
             a late crash                  | 400  | 30  | loss: 0.02; timeout: [15ms, 25ms, 100ms]; instances: 120; limit: 2s; crash: p0@2s
             a long outage                 | 300  | 20  | loss: 0.02; timeout: ["backoff(20ms, 2, 1s)", "backoff(60ms, 2, 8s)"]; instances: 40; limit: 30s; partition: cut(all -> all)@300ms..70s
             recurring long outages        | 500  | 30  | loss: 0.02; timeout: [25ms, 200ms]; instances: 100; limit: 20s; partition: random(every 3s, lasting 1s)
@@ -87,49 +87,60 @@ class KnownTruthTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             crash: p0@%dms
-            pause: p0@%dms..3s¶end: majority
-            partition: p0 | p1 p2@%dms¶end: majority
-            later-loss: 0 + p0 <-> all 1¶change-at: %dms¶end: majority
+            crash: p0@%dms..%dms
+            partition: p0 | p1 p2@%dms..%dms
+            later-loss: 0 + p0 -> all 1¶change-at: %dms¶end: first
             """)
     void a_study_whose_event_and_window_move_at_random_has_the_true_winner_or_none(String event) {
         SplittableRandom random = new SplittableRandom(2);
-        for (int study = 0; study < 40; study++) {
+        for (int study = 0; study < 60; study++) {
             int at = random.nextInt(100, 400);
             int warmUp = random.nextInt(3) == 0 ? random.nextInt(500) : at - random.nextInt(-20, 100);
-            int end = Math.max(warmUp + 1, at + random.nextInt(-40, 200));
-            String fault = event.formatted(at).replace('¶', '\n') + "\n";
+            int end = Math.max(warmUp + 1, at + random.nextInt(-100, 200));
+            String fault = event.formatted(at, at + 60).replace('¶', '\n') + "\n";
             String window = "warm-up: " + (random.nextInt(8) == 0 ? warmUp / 20 : warmUp + "ms") + "\n"
                     + (random.nextBoolean() ? "duration: " + end + "ms" : "instances: " + (1 + (end - warmUp) / 20));
-            Optional<String> answer = winnerByGap(fault + window);
+            Experiment moved = twoTimeouts(fault + window);
+            Ranking ranking = ranked(moved);
+            Ranking truth = ranked(twoTimeouts(fault + "duration: " + (at + 200) + "ms"));
 
-            if (answer.isPresent()) {
-                assertThat(answer).as(fault + window).isEqualTo(winnerByGap(fault + "duration: " + (at + 200) + "ms"));
-            }
-            count(answer.isPresent() ? "answered" : "refused");
+            boolean isAnswered = isAccepted(moved) && ranking.obstacle().isEmpty();
+            boolean isTrue = lowest(ranking).equals(lowest(truth));
+            assertThat(isTrue || !isAnswered).as(fault + window).isTrue();
+            count(isAnswered ? "answered" : isTrue ? "refused" : "refused, and would be wrong");
         }
 
         System.out.println(event + ": " + counts);
-        assertThat(counts.values()).hasSize(2).allMatch(count -> count >= 8);
+        assertThat(counts).containsKey("refused, and would be wrong");
+        assertThat(counts.get("answered")).isGreaterThanOrEqualTo(8);
     }
 
-    /** Without an event, the short timeout spoils phases and has the longer gaps. */
-    private static Optional<String> winnerByGap(String keys) {
-        Experiment experiment = Toys.read(
-                "protocol: ToyLastVoting\ndelay: uniform(1ms, 9ms)\nrules: plain\nmonitor: 0.01%\ntimeout: [14ms, 800ms]\ngoal: gap\nlimit: 2s\n"
+    /** The value with the lowest estimate, so that no wide interval hides a window that was wrongly accepted. */
+    private static Optional<String> lowest(Ranking ranking) {
+        return ComparisonWithBest.of(ranking.settings(), ranking.goal()).map(ranking::valueOfX);
+    }
+
+    /** Without an event, the short timeout spoils phases and is slower. */
+    private static Experiment twoTimeouts(String keys) {
+        return Toys.read(
+                "protocol: ToyLastVoting\ndelay: uniform(1ms, 9ms)\nrules: plain\nmonitor: 0.01%\ntimeout: [12ms, 2s]\nlimit: 5s\n"
                         + keys);
+    }
+
+    private static boolean isAccepted(Experiment experiment) {
         try {
             RequiredKeys.check(experiment, key -> true);
+            return true;
         } catch (BadExperimentException e) {
-            return Optional.empty();
+            return false;
         }
+    }
+
+    private static Ranking ranked(Experiment experiment) {
         List<SettingSummary> settings = experiment.settings().stream()
                 .map(setting -> SettingSummary.of(setting, population(setting, 8)))
                 .toList();
-        Ranking ranking = Ranking.of(new Summary(experiment, settings)).get(0);
-        // the lowest estimate, so that no wide interval hides a window that was wrongly accepted
-        return ComparisonWithBest.of(settings, LatencyStatistic.GAP)
-                .filter(any -> ranking.obstacle().isEmpty())
-                .map(ranking::valueOfX);
+        return Ranking.of(new Summary(experiment, settings)).get(0);
     }
 
     private static List<Run> population(Setting setting, int size) {
