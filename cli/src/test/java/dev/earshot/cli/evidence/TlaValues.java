@@ -67,6 +67,9 @@ final class TlaValues {
         if (value instanceof Pid process) {
             return Integer.toString(process.index());
         }
+        if (value.equals(Integer.MIN_VALUE)) {
+            return "(-2147483647 - 1)";
+        }
         // the texts that are made up as inputs are v0, v1 and so on
         return value instanceof String text
                 ? text.substring(1)

@@ -85,7 +85,7 @@ final class Tlc {
                 .invoke(null, parsed, module + ".tla", out);
         boolean isAccepted =
                 specification.getMethod("getErrorLevel").invoke(parsed).equals(0);
-        return isAccepted ? "" : printed.toString(StandardCharsets.UTF_8);
+        return isAccepted ? "" : withoutProgress(printed);
     }
 
     /** Checks the module with one worker. TLC keeps its state in static fields, so each run has classes of its own. */
@@ -121,8 +121,11 @@ final class Tlc {
             Thread.currentThread().setContextClassLoader(context);
             System.setProperty("user.home", home);
         }
-        return new Output(
-                printed.toString(StandardCharsets.UTF_8).replaceAll("(?m)^(Parsing|Semantic proc|Linting).*\\R", ""));
+        return new Output(withoutProgress(printed));
+    }
+
+    private static String withoutProgress(ByteArrayOutputStream printed) {
+        return printed.toString(StandardCharsets.UTF_8).replaceAll("(?m)^(Parsing|Semantic proc|Linting).*\\R", "");
     }
 
     private static Object resolver(ClassLoader loader, Path place) throws ReflectiveOperationException {

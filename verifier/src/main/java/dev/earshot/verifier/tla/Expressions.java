@@ -275,7 +275,7 @@ final class Expressions {
         List<String> heads = new ArrayList<>();
         List<String> alike = new ArrayList<>();
         String last = "";
-        for (Var variable : variables) {
+        for (Var variable : FiniteSets.inOrderOfBinding(variables)) {
             String range = sets.range(variable, conditions);
             if (conditions.isEmpty() && variables.size() == 1 && range.matches("\\w+")) {
                 return comparison(range, isAll ? "= " : "# ", "{}");

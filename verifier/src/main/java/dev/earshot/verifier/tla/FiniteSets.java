@@ -14,6 +14,7 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.transition.Layout;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,13 @@ final class FiniteSets {
             return Optional.of("Values");
         }
         return sort == Sort.PID ? Optional.of("Proc") : sort == Sort.BOOL ? Optional.of("BOOLEAN") : Optional.empty();
+    }
+
+    /** The variables with the integers last, since the set of an integer may depend on a process. */
+    static List<Var> inOrderOfBinding(List<Var> variables) {
+        return variables.stream()
+                .sorted(Comparator.comparing(it -> it.sort() == Sort.INT))
+                .toList();
     }
 
     /** The set of the values of which the formula holds. */
@@ -194,7 +202,8 @@ final class FiniteSets {
         UnaryOperator<Term> signed = it -> isNegated ? Terms.not(it) : it;
         if (core instanceof Bind bind && bind.is(isNegated ? Binder.FOR_ALL : Binder.EXISTS)) {
             return in.locals.scope(
-                    bind.variables(), () -> overAll(variable, bind.variables(), signed.apply(bind.body())));
+                    bind.variables(),
+                    () -> overAll(variable, inOrderOfBinding(bind.variables()), signed.apply(bind.body())));
         }
         if (core instanceof Apply ite && ite.is(Operator.ITE)) {
             return either(variable, ite.argument(0), signed.apply(ite.argument(1)), signed.apply(ite.argument(2)));

@@ -186,7 +186,7 @@ final class Helpers {
         if (operator.name.isEmpty()) {
             operator.isBeingWritten = true;
             String first = reserved.remove(operator.call.name());
-            String name = first == null ? module.names.define(operator.call.name()) : first;
+            String name = first == null ? module.names.defineAbove(operator.call.name()) : first;
             try {
                 String text = module.definition(in -> definition(in, name, operator.method));
                 definitions.add(text);

@@ -32,6 +32,7 @@ final class Names {
     private static final Set<String> LOCAL = words("p q r s u HO HOs Out kernel rcvd msg input step number");
 
     private final Set<String> taken = new HashSet<>(DEFINED);
+    private final Set<String> locals = new HashSet<>();
 
     private static Set<String> words(String text) {
         return Set.of(text.strip().split("\\s+"));
@@ -44,6 +45,11 @@ final class Names {
         return name;
     }
 
+    /** The same for a definition that is put above those that are written already, whose local names it must not have. */
+    String defineAbove(String wish) {
+        return define(numbered(identifier(wish), it -> taken.contains(it) || locals.contains(it)));
+    }
+
     /** A name for a claim, as {@code ValuesAreInputs} for "values are inputs". A colon ends it after two words. */
     String defineClaim(String claim) {
         String words = claim.replaceFirst("^([^:]* [^:]*):.*", "$1").replace("'", "");
@@ -54,11 +60,13 @@ final class Names {
     /** A name that hides none of the module, and none of these. */
     String local(String wish, Predicate<String> isTaken) {
         Predicate<String> clashes = isTaken.or(taken::contains);
-        return Stream.of(wish.matches("[pq]") ? List.of(wish, "q", "r", "u") : List.<String>of())
+        String name = Stream.of(wish.matches("[pq]") ? List.of(wish, "q", "r", "u") : List.<String>of())
                 .flatMap(List::stream)
                 .filter(clashes.negate())
                 .findFirst()
                 .orElseGet(() -> numbered(identifier(wish), clashes));
+        locals.add(name);
+        return name;
     }
 
     private static String numbered(String name, Predicate<String> isTaken) {
