@@ -41,7 +41,7 @@ class ArchitectureTest {
 
     /** From the top. A stage is a package with its subpackages, or some that stand side by side. */
     private static final List<DescribedPredicate<JavaClass>> STAGES = List.of(
-            stage("junit", "variation"),
+            stage("junit", "variation", "evidence"),
             belongToAnyOf(Verifier.class),
             stage("report"),
             stage("pipeline"),
@@ -52,6 +52,7 @@ class ArchitectureTest {
             stage("validation"),
             stage("prove"),
             stage("bytecode"),
+            stage("tla"),
             stage("logic", "verdict", "store"));
 
     @ArchTest
