@@ -45,7 +45,8 @@ class StagesTest {
     private static final String LINT = "mvn -B -Pmedium -Darchive.phase=none -Dtest=LintTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -pl maven/lint -am verify";
     private static final String TRANSCRIPTS = "mvn -B -Pheavy -Dgroups=transcripts -pl cli -am verify";
-    private static final String SLOW = "after previous.jar mvn -B -Pheavy -Dgroups=slow & !catalogue & !heavy & !tlc verify";
+    private static final String SLOW =
+            "after previous.jar mvn -B -Pheavy -Dgroups=slow & !catalogue & !heavy & !tlc verify";
     private static final String JDK = "mvn -B on a newer JDK";
 
     /** The calls of each group of stages. */
