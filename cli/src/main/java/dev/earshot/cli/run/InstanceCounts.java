@@ -8,30 +8,23 @@ import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.NobodyLeftException;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.BrokenRun;
-import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.StateFields;
-import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /** Sums the outcomes of a run's instances as they end, on any thread. */
-final class InstanceCounts {
-    private final Map<String, Integer> results = new TreeMap<>();
-    private final IntSummaryStatistics rounds = new IntSummaryStatistics();
+final class InstanceCounts extends InstanceTotals {
     private Decisions<Object> first;
     private BrokenRun broken;
     private ProcessFailure failure;
     private Decisions<Object> failing;
-    private Looked looked = Looked.NOTHING;
-    private ResultOrigins origins = ResultOrigins.NONE;
     private PidSet remembering = PidSet.empty();
     private long remembered;
     private RunRecord unfinished;
@@ -40,7 +33,6 @@ final class InstanceCounts {
     private String unwatched;
     private boolean stuck;
     private int begun;
-    private int decided;
 
     /** An instance has begun. */
     synchronized void begin() {
@@ -104,19 +96,16 @@ final class InstanceCounts {
         if (first == null || decisions.instance() < first.instance()) {
             first = decisions;
         }
-        decided++;
-        origins = origins.plus(ResultOrigins.of(decisions));
         PidSet ofUnknownOrigin = ResultOrigins.ofUnknownOrigin(decisions);
         remembering = remembering.or(ofUnknownOrigin);
         remembered += ofUnknownOrigin.size();
         String values =
                 decisions.values().stream().map(StateFields::show).sorted().collect(Collectors.joining(" and "));
-        results.merge(values.isEmpty() ? "nothing" : values, 1, Integer::sum);
-        decisions.outcomes().stream()
+        OptionalInt rounds = decisions.outcomes().stream()
                 .mapToInt(outcome -> outcome.round() + 1)
                 .filter(count -> count > 0)
-                .max()
-                .ifPresent(rounds::accept);
+                .max();
+        addEnded(Optional.of(values.isEmpty() ? "nothing" : values), rounds, ResultOrigins.of(decisions));
     }
 
     /** A process did not stop. */
@@ -138,36 +127,14 @@ final class InstanceCounts {
         return begun;
     }
 
-    /** How many instances have their decisions. */
-    synchronized int decided() {
-        return decided;
-    }
-
-    /** In how many instances each result was decided, by what it looks like. */
-    synchronized Map<String, Integer> results() {
-        return new TreeMap<>(results);
-    }
-
-    /** Where the results of the decided instances came from, except those that were {@link #remembered}. */
-    synchronized ResultOrigins origins() {
-        return origins;
-    }
-
-    /** How many results members gave from memory, which does not hold where they came from. */
+    /** How many results members gave from memory, which does not hold where they came from. {@link #origins} lacks them. */
     synchronized long remembered() {
         return remembered;
     }
 
     /** The processes of which it is known that all their results were told. */
     synchronized PidSet onlyTold() {
-        return origins.onlyTold().minus(remembering);
-    }
-
-    /** After how many rounds the last process of an instance had its result. */
-    synchronized IntSummaryStatistics rounds() {
-        IntSummaryStatistics copy = new IntSummaryStatistics();
-        copy.combine(rounds);
-        return copy;
+        return origins().onlyTold().minus(remembering);
     }
 
     /** The first instance that has its decisions. */
@@ -188,15 +155,6 @@ final class InstanceCounts {
     /** What all did in the first instance in which the code of a round threw. */
     synchronized Optional<RunRecord> failing() {
         return Optional.ofNullable(failing).flatMap(Decisions::record);
-    }
-
-    /** How much the claims were checked; to be called at the end. */
-    synchronized void looked(Looked at) {
-        looked = at;
-    }
-
-    synchronized Looked looked() {
-        return looked;
     }
 
     /** What nobody expected: a bug, or that the code of a claim threw. */

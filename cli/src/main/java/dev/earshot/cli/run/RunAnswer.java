@@ -27,7 +27,6 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.report.launch.LauncherScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -174,13 +173,9 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                 decisions.record().ifPresent(record -> lines.add(closings(record)));
             });
         } else {
-            tally.results()
-                    .forEach((value, count) -> lines.add("decided " + value + " in " + Words.count(count, "instance")));
+            lines.addAll(tally.resultLines("instance"));
             lines.addAll(help());
-            IntSummaryStatistics rounds = tally.rounds();
-            if (rounds.getCount() > 0) {
-                lines.add(whoseRoundsCount() + " had decided after " + Words.rounds(rounds));
-            }
+            tally.roundsText().ifPresent(rounds -> lines.add(whoseRoundsCount() + " had decided after " + rounds));
             lines.add("took " + seconds() + " s");
         }
         lines.add(tally.unwatched().orElseGet(() -> Words.held(tally.looked(), "instance")));
@@ -255,16 +250,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
     }
 
     private Map<String, Object> summary(int refuted) {
-        Map<String, Object> summary = new LinkedHashMap<>();
-        summary.put("instances", instances);
-        summary.put("decided", tally.decided());
-        summary.put("undecided", refuted > 0 ? 0 : instances - tally.decided());
-        summary.put("refuted", refuted);
-        summary.put(
-                "rounds", tally.rounds().getCount() == 0 ? 0 : tally.rounds().getMax());
-        Words.summarise(summary, tally.looked().held(), refuted > 0);
-        summary.putAll(RuntimeHelp.resultKeys(tally.origins()));
-        return summary;
+        return tally.summary("instances", instances, refuted > 0 ? 0 : instances - tally.decided(), refuted, Map.of());
     }
 
     private Map<String, Object> data(Optional<RunFacts> facts, Optional<Map<String, Object>> refutation) {
@@ -282,9 +268,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         }
         data.put("origins", origins);
         data.put("remembered", tally.remembered());
-        data.put(
-                "meanRounds",
-                tally.rounds().getCount() == 0 ? null : tally.rounds().getAverage());
+        data.put("meanRounds", tally.meanRounds());
         data.put("nanos", nanos);
         data.put("first", tally.first().map(it -> (Object) outcomes(it)).orElse(null));
         data.put("looked", Words.data(tally.looked()));

@@ -174,7 +174,7 @@ public final class RunCommand extends Question {
             jvms.examine(it -> {
                 tally.begin();
                 it.record().filter(record -> it.decisions().isEmpty()).ifPresent(tally::unfinished);
-                tally.looked(tally.looked().plus(it.looked()));
+                tally.addLooked(it.looked());
                 it.broken()
                         .ifPresentOrElse(
                                 run -> tally.add(null, new ClaimBrokenException(run)),
@@ -220,7 +220,7 @@ public final class RunCommand extends Question {
         }
         tally.down(faulty.crashed());
         // when it has stopped all has been looked at
-        tally.looked(faulty.group().looked());
+        tally.addLooked(faulty.group().looked());
         return length;
     }
 
