@@ -164,4 +164,34 @@ class MeasuredWindowTest {
         assertThat(ran.out()).contains(line);
         assertExit(2, ran);
     }
+
+    @ParameterizedTest
+    @CsvSource({"simulate", "run"})
+    void they_refuse_a_warm_up_since_they_have_none(String command) {
+        Ran ran = Ran.in(folder, command, "LastVoting", "--n=3", "--warm-up=5");
+
+        assertThat(ran.err())
+                .isEqualTo("error: --warm-up is for studies only, and " + command
+                        + " measures every instance; use earshot experiment\n");
+        assertExit(3, ran);
+    }
+
+    @Test
+    void shards_that_are_merged_without_their_trace_stay_undecided() throws IOException {
+        Ran.in(
+                folder,
+                "simulate",
+                "LastVoting",
+                "--n=3",
+                "--delay=trace(t.csv,time time_s, one way)",
+                "--runs=4",
+                "--shard=0/1",
+                "--out=part");
+        Files.delete(folder.resolve("t.csv"));
+
+        Ran merged = Ran.in(folder, "merge", "part");
+
+        assertThat(merged.out()).contains("undecided: the shards do not say whether their runs met the whole trace");
+        assertExit(2, merged);
+    }
 }

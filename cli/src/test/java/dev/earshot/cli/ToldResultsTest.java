@@ -178,7 +178,7 @@ class ToldResultsTest {
     void an_experiment_counts_them_for_each_setting_also_when_it_is_read_from_its_folder() throws IOException {
         String note = "note: in the runs of (" + FIRST + "), " + ONLY_TOLD;
 
-        Ran ran = ran(folder, STUDY + ",OneThirdRule");
+        Ran ran = ran(folder, STUDY + ",OneThirdRule --set rules=default --set warm-up=none");
 
         assertThat(ran.out())
                 .contains("  results told\n", "  6 of 8\n", "  0 of 8\n")
@@ -188,7 +188,9 @@ class ToldResultsTest {
         assertThat(folder.resolve("e/report.html"))
                 .content()
                 .contains("told: 6 of 16 results", note, ">6 of 8</td>", ">0 of 8</td>");
-        assertThat(ran(folder, STUDY + ",OneThirdRule").out()).isEqualTo(ran.out());
+        assertThat(ran(folder, STUDY + ",OneThirdRule --set rules=default --set warm-up=none")
+                        .out())
+                .isEqualTo(ran.out());
     }
 
     @Test

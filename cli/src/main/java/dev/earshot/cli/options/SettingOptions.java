@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -45,16 +46,23 @@ public final class SettingOptions {
             spec.addOption(OptionSpec.builder("--" + key.word())
                     .type(String.class)
                     .paramLabel(key.word().toUpperCase(Locale.ROOT))
-                    .hidden(isRefused(spec, key))
+                    .hidden(refusal(spec, key).isPresent())
                     .defaultValue(byDefault(spec, key))
                     .description(key.help() + " (default: " + byDefault(spec, key) + ").")
                     .build());
         }
     }
 
-    /** Only the simulation has such journals; {@code run} knows the option to say so. */
-    private static boolean isRefused(CommandSpec spec, Key key) {
-        return key == Key.JOURNAL && spec.name().equals("run");
+    /** Why the command takes no value of the key. It knows the option to say so. */
+    private static Optional<String> refusal(CommandSpec spec, Key key) {
+        if (key == Key.WARM_UP) {
+            return Optional.of(
+                    "is for studies only, and " + spec.name() + " measures every instance; use earshot experiment");
+        }
+        return key == Key.JOURNAL && spec.name().equals("run")
+                ? Optional.of(
+                        "is for virtual time only; use earshot simulate, or give --processes in its place, so that each process has a real journal")
+                : Optional.empty();
     }
 
     private static String byDefault(CommandSpec spec, Key key) {
@@ -85,9 +93,9 @@ public final class SettingOptions {
         for (Key key : keys()) {
             OptionSpec option = spec.findOption("--" + key.word());
             String text = option == null ? key.byDefault() : option.getValue();
-            if (isRefused(spec, key) && !text.equals(key.byDefault())) {
-                throw new InputException("--" + key.word() + " is for virtual time only; use earshot simulate, or give"
-                        + " --processes in its place, so that each process has a real journal");
+            Optional<String> refusal = refusal(spec, key);
+            if (refusal.isPresent() && !text.equals(key.byDefault())) {
+                throw new InputException("--" + key.word() + " " + refusal.get());
             }
             entries.add(entry(key, text));
         }

@@ -13,13 +13,16 @@ import dev.earshot.cli.shard.ShardedSeries;
 import dev.earshot.cli.shard.StoredAlgorithm;
 import dev.earshot.cli.shard.StudyIdentity;
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.Suspicion;
+import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.specs.sampling.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,9 +68,9 @@ record StoredSeriesAnswer(
         }
         List<String> lines = new ArrayList<>(all.lines());
         lines.add(Words.held(all.looked(), "run"));
-        Optional<String> unreached = all.unreached(
-                key -> key == Key.N ? String.valueOf(n) : SettingOptions.isOption(key) ? option(key) : key.byDefault(),
-                List.of());
+        Function<Key, String> values =
+                key -> key == Key.N ? String.valueOf(n) : SettingOptions.isOption(key) ? option(key) : key.byDefault();
+        Optional<String> unreached = all.unreached(values, List.of()).or(() -> uncheckedTrace(values));
         unreached.ifPresent(line -> {
             lines.add("undecided: " + line);
             data.put("unanswered", List.of(line));
@@ -78,6 +81,13 @@ record StoredSeriesAnswer(
         boolean isOpen =
                 undecided > 0 || unreached.isPresent() || all.looked().held().containsValue(0L);
         return unrefuted(strength, text, isOpen, data, all.summary(runs, undecided, 0));
+    }
+
+    private static Optional<String> uncheckedTrace(Function<Key, String> values) {
+        return SettingTraits.ofValues(values).has(DelayTrait.WHOLE_TRACE)
+                ? Optional.of(
+                        "the shards do not say whether their runs met the whole trace; merge them with the release and the files that made them")
+                : Optional.empty();
     }
 
     /** Of lock-step runs, which end before the failing one if there is one. */
