@@ -7,9 +7,13 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.evidence.RunBounds;
+import dev.earshot.verifier.tla.Bounds;
 import dev.earshot.verifier.tla.TlaExport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,21 @@ class OmissionsTest {
         }
     }
 
+    static final class Slack extends Toy {
+        final int f;
+
+        Slack(int f) {
+            this.f = f;
+        }
+
+        static final class Claims implements Specification<Slack> {
+            @Override
+            public void specify(Spec<Slack> spec) {
+                spec.constrain("0 <= 3f < n", p -> p.f >= 0 && 3 * p.f < p.n());
+            }
+        }
+    }
+
     private static TlaExport export(Protocol<?> protocol) {
         return ExportedAlgorithm.of(protocol).orElseThrow().export();
     }
@@ -103,6 +122,28 @@ class OmissionsTest {
         assertThat(export.files().get("Plain.tla").split("EXTENDS", -1)[0]).contains("NOT EXPORTED: small: ");
         assertThat(export.files().get("Plain.tla")).contains("Next_2Update(p, HO) ==", "\\* min\nMin_2 ==");
         assertThat(export.files().get("Plain.cfg")).endsWith("}\nINVARIANT Min_2\n");
+    }
+
+    private static Optional<Bounds> boundsFrom(long least) {
+        return RunBounds.usual(
+                Protocol.of(Plain::new, (Spec<Plain> spec) -> spec.given("large", g -> g.forAll(p -> p.x >= least))),
+                List.of());
+    }
+
+    @Test
+    void tlc_gets_values_that_meet_the_conditions_on_inputs_or_no_instance() {
+        assertThat(boundsFrom(0).orElseThrow().values()).containsExactly(0L, 1L);
+        assertThat(boundsFrom(2).orElseThrow().values()).containsExactly(2L, 3L);
+        assertThat(boundsFrom(1000)).isEmpty();
+    }
+
+    @Test
+    void tlc_gets_a_fourth_process_if_three_tolerate_no_fault() {
+        Bounds bounds = RunBounds.usual(Protocol.of(Slack.class, Map.of("f", 0)), List.of())
+                .orElseThrow();
+
+        assertThat(bounds.n()).isEqualTo(4);
+        assertThat(bounds.parameters()).containsEntry("f", 1);
     }
 
     @Test

@@ -91,7 +91,8 @@ public record Evidence(Map<String, String> files, TlaExport tla, int scripts) {
                 .or(() -> runs.values().stream().findFirst())
                 .map(usual -> TlaExport.of(
                         system, calls, new ExportPlan(usual, runs, Obligations.DEFINEDNESS, mayThrow, omissions)))
-                .orElseGet(() -> TlaExport.refused("no small group meets its constraints"));
+                .orElseGet(() -> TlaExport.refused(
+                        "no small group with small inputs meets its constraints and its conditions on inputs"));
     }
 
     private static Optional<Schedule> runOf(Verdict verdict) {

@@ -45,14 +45,10 @@ final class EvidencePage {
     private void verdicts() {
         paragraph("## Verdicts");
         report.refusals().forEach(refusal -> code("text", refusal.text()));
-        table(report.claims().stream().filter(it -> !isInvariant(it)).toList());
+        table(report.claims());
         report.notes().stream()
                 .filter(it -> !report.details().notes().ofSelfChecks().contains(it))
                 .forEach(it -> paragraph("Note: " + plain(it)));
-    }
-
-    private static boolean isInvariant(Report.ClaimReport claim) {
-        return claim.kind().equals(ClaimKind.INVARIANT.id()) || claim.kind().equals(ClaimKind.LEMMA.id());
     }
 
     private void table(List<Report.ClaimReport> claims) {
@@ -98,7 +94,7 @@ final class EvidencePage {
 
     private void invariants() {
         paragraph("## Invariants");
-        table(report.claims().stream().filter(EvidencePage::isInvariant).toList());
+        paragraph("The verdicts above include those of all invariants.");
         if (!report.inferred().isEmpty()) {
             paragraph("Earshot has inferred these:");
             code("java", String.join("\n", report.inferred()));

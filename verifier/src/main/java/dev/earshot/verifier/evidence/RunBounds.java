@@ -14,12 +14,15 @@ import dev.earshot.verifier.refute.Instances;
 import dev.earshot.verifier.tla.Bounds;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,8 +35,13 @@ public final class RunBounds {
     private static final int USUAL_GROUP = 3;
     private static final int LARGEST_GROUP = 12;
 
-    /** Three processes tolerate no liar as a rule, so a group up to this size is taken in which no parameter is 0. */
+    /** Three processes often tolerate no fault, so a group up to this size is taken in which no parameter is 0. */
+    private static final int LARGEST_WITH_CRASHES = 4;
+
     private static final int LARGEST_WITH_LIARS = 5;
+
+    /** If the values 0 and 1 do not meet the conditions on inputs, so many are tried. */
+    private static final int MOST_VALUES = 16;
 
     private static final int FEWEST_PHASES = 2;
 
@@ -51,13 +59,7 @@ public final class RunBounds {
         NavigableSet<Long> numbers = first(Domains.LARGEST_ALTERED + 1);
         lies.forEach(lie -> leaves(lie).forEach(leaf -> number(leaf).ifPresent(numbers::add)));
         run.inputs().forEach(input -> parts(input).forEach(part -> length(part).ifPresent(numbers::add)));
-        Set<Object> leaves = Stream.concat(run.inputs().stream(), lies.stream())
-                .flatMap(RunBounds::leaves)
-                .collect(Collectors.toSet());
-        // texts stand for any ordered values
-        NavigableSet<Long> values =
-                first(leaves.stream().filter(String.class::isInstance).count());
-        leaves.forEach(leaf -> number(leaf).ifPresent(values::add));
+        NavigableSet<Long> values = valuesIn(Stream.concat(run.inputs().stream(), lies.stream()));
         for (long filler = 0; values.size() < 2; filler++) {
             values.add(filler);
         }
@@ -74,16 +76,17 @@ public final class RunBounds {
      * The instance for the claims that no run breaks: three processes if the algorithm allows that, and enough phases for all
      * of these runs, and for the reachable claims in this instance.
      *
-     * @return empty if no small group meets the constraints
+     * @return empty if no small group meets the constraints and the conditions on inputs
      */
     public static Optional<Bounds> usual(Protocol<?> protocol, Collection<Bounds> runs) {
-        IntStream withLiars = IntStream.rangeClosed(USUAL_GROUP, protocol.isAltered() ? LARGEST_WITH_LIARS : 0)
+        IntStream withFaults = IntStream.rangeClosed(
+                        USUAL_GROUP, protocol.isAltered() ? LARGEST_WITH_LIARS : LARGEST_WITH_CRASHES)
                 .filter(n -> instance(protocol, n, runs)
                         .filter(it -> !it.parameters().containsValue(0))
                         .isPresent());
-        return Stream.of(withLiars, IntStream.rangeClosed(USUAL_GROUP, LARGEST_GROUP), IntStream.of(2, 1))
+        return Stream.of(withFaults, IntStream.rangeClosed(USUAL_GROUP, LARGEST_GROUP), IntStream.of(2, 1))
                 .flatMap(IntStream::boxed)
-                .flatMap(n -> instance(protocol, n, runs).map(it -> usual(it, n, runs)).stream())
+                .flatMap(n -> instance(protocol, n, runs).flatMap(it -> usual(it, n, runs)).stream())
                 .findFirst();
     }
 
@@ -102,14 +105,55 @@ public final class RunBounds {
                         .sum()));
     }
 
-    private static Bounds usual(Protocol<?> instance, int n, Collection<Bounds> runs) {
+    private static Optional<Bounds> usual(Protocol<?> instance, int n, Collection<Bounds> runs) {
         int phases = IntStream.concat(
                         IntStream.of(FEWEST_PHASES, phasesToReach(instance, n)),
                         runs.stream().mapToInt(Bounds::phases))
                 .max()
                 .orElseThrow();
-        return new Bounds(
-                n, instance.parameters(), first(2), first(Domains.LARGEST_ALTERED + 1), phases, FEWEST_PHASES);
+        return values(instance, n)
+                .map(values -> new Bounds(
+                        n, instance.parameters(), values, first(Domains.LARGEST_ALTERED + 1), phases, FEWEST_PHASES));
+    }
+
+    /** Values of which some inputs meet {@code given}. Without an initial state, TLC would pass every claim. */
+    private static Optional<NavigableSet<Long>> values(Protocol<?> instance, int n) {
+        if (instance.spec().given().isEmpty()
+                || givenInputs(instance, n, 2).findAny().isPresent()) {
+            return Optional.of(first(2));
+        }
+        NavigableSet<Long> values = new TreeSet<>();
+        for (Iterator<List<Object>> all = givenInputs(instance, n, MOST_VALUES).iterator();
+                values.size() < 2 && all.hasNext(); ) {
+            values.addAll(valuesIn(all.next().stream()));
+        }
+        return Optional.of(values).filter(it -> !it.isEmpty());
+    }
+
+    /** The equal inputs, and some mixed ones, that are made of so many values and meet {@code given}. */
+    private static Stream<List<Object>> givenInputs(Protocol<?> instance, int n, int values) {
+        List<Object> domain;
+        try {
+            domain = instance.inputs().domain(values, n);
+        } catch (IllegalArgumentException notGenerated) {
+            return Stream.empty();
+        }
+        SplittableRandom random = new SplittableRandom(0);
+        Stream<List<Object>> mixed = Stream.generate(
+                () -> random.ints(n, 0, domain.size()).mapToObj(domain::get).toList());
+        return Stream.concat(
+                        domain.stream().limit(Protocol.TRIES).map(it -> Collections.nCopies(n, it)),
+                        mixed.limit(Protocol.TRIES))
+                .filter(inputs -> instance.givenBrokenBy(inputs).isEmpty());
+    }
+
+    /** The numbers in these inputs or messages. Texts stand for any ordered values. */
+    private static NavigableSet<Long> valuesIn(Stream<?> wholes) {
+        Set<Object> leaves = wholes.flatMap(RunBounds::leaves).collect(Collectors.toSet());
+        NavigableSet<Long> values =
+                first(leaves.stream().filter(String.class::isInstance).count());
+        leaves.forEach(leaf -> number(leaf).ifPresent(values::add));
+        return values;
     }
 
     private static int phasesToReach(Protocol<?> instance, int n) {
