@@ -130,7 +130,7 @@ public record CostRatio(double estimate, Margin below, Margin above, int runs) {
         OptionalLong needed = runsNeeded(tolerance);
         return needed.isPresent()
                 ? "about " + needed.getAsLong() + " runs of each are needed"
-                : "instances are undecided, so raise limit";
+                : "a figure is only a lower bound; if instances are undecided, raise limit";
     }
 
     /** The ratio with its interval. */

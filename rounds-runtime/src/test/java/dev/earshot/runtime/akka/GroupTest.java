@@ -75,6 +75,10 @@ class GroupTest {
             group.crash(Pid.of(0));
             Decisions<Integer> without = await(group.propose(List.of(0, 1, 2)));
             group.restart(Pid.of(0));
+            while (group.suspected(1).join().or(group.suspected(2).join()).contains(0)) {
+                // until its first heartbeat has arrived
+                Thread.onSpinWait();
+            }
             Decisions<Integer> with = await(group.propose(List.of(0, 1, 2)));
 
             assertThat(without.record().orElseThrow().processes().get(1).rounds())
