@@ -2,10 +2,12 @@ package dev.earshot.runtime.progress;
 
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.StepException;
 import java.util.BitSet;
 import java.util.Collections;
@@ -13,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,6 +35,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class LiveSets {
     private static final int REMEMBERED = 4096;
+
+    /** A coordinator is waited for through so many phases of each predecessor. */
+    private static final int LONGEST_TURN = 16;
 
     private record Question(int n, PidSet live) {}
 
@@ -94,51 +103,70 @@ public final class LiveSets {
         try {
             List<GoodPhases<P>> claims = algorithm.spec().terminations();
             if (!claims.isEmpty()) {
-                return claims.stream().anyMatch(it -> haveGoodRounds(algorithm, it.links(), live));
+                return claims.stream()
+                        .map(GoodPhases::links)
+                        .anyMatch(links ->
+                                reachInTurns(algorithm, live, links.size(), run -> endOfGoodRounds(run, links)));
             }
-            Lockstep<P> run = start(algorithm);
-            return PerfectRounds.reach(
-                    run,
+            return reachInTurns(
+                    algorithm,
                     live,
-                    roundsOfTurns(),
-                    () -> live.stream().allMatch(p -> run.output(p).isPresent()));
+                    0,
+                    run -> () -> live.stream().allMatch(p -> run.output(p).isPresent()));
         } catch (ProtocolException | StepException | IllegalArgumentException e) {
             // no inputs can be generated, or the algorithm throws; a real run reports that, with its line
             return false;
         }
     }
 
-    /** Neither the start nor the goal of the claim counts, since both may depend on the inputs. */
-    private <P extends RoundProcess<?, ?>> boolean haveGoodRounds(
-            Protocol<P> algorithm, List<GoodPhases.Link<P>> links, PidSet live) {
-        Lockstep<P> run = start(algorithm);
+    /**
+     * Tells of each state of the run, in their order, whether the good rounds have just come. Neither the start nor the
+     * goal of the claim counts, since both may depend on the inputs.
+     */
+    private static <P extends RoundProcess<?, ?>> BooleanSupplier endOfGoodRounds(
+            Lockstep<P> run, List<GoodPhases.Link<P>> links) {
         // bit i says that the last i rounds were the first i good ones
         BitSet matched = new BitSet();
-        return PerfectRounds.reach(run, live, roundsOfTurns() + links.size(), () -> {
+        return () -> {
             for (int i = links.size(); i > 0; i--) {
                 matched.set(
                         i,
                         matched.get(i - 1)
                                 && links.get(i - 1).conditions().stream().allMatch(run::keeps));
             }
-            matched.set(0, algorithm.roundOrder().startsPhase(run.round()));
+            matched.set(0, run.protocol().roundOrder().startsPhase(run.round()));
             return matched.get(links.size());
-        });
+        };
     }
 
-    /** Each coordinator has two turns in so many rounds. */
-    private int roundsOfTurns() {
-        return 2 * (n + 1) * protocol.rounds().size();
+    /**
+     * Whether perfect rounds reach the goal within two turns of each coordinator, and so many further rounds. A first run
+     * takes a turn for one phase. If it shows that turns are longer, a second run allows for that.
+     */
+    private <P extends RoundProcess<?, ?>> boolean reachInTurns(
+            Protocol<P> algorithm, PidSet live, int further, Function<Lockstep<P>, BooleanSupplier> goal) {
+        AtomicInteger lastTurn = new AtomicInteger();
+        Coordinators watched = turn -> {
+            lastTurn.accumulateAndGet(turn, Math::max);
+            return Coordinators.rotating(n).of(turn);
+        };
+        IntPredicate reaches = rounds -> {
+            Lockstep<P> run = Lockstep.start(algorithm, inputs(), watched, RecordedCoins.seeded(0));
+            return PerfectRounds.reach(run, live, rounds + further, goal.apply(run));
+        };
+        int usual = 2 * (n + 1) * algorithm.rounds().size();
+        return reaches.test(usual)
+                || (lastTurn.get() > 0
+                        && lastTurn.get() <= n
+                        && reaches.test(usual * Math.min(LONGEST_TURN, 2 * (n + 1) / lastTurn.get())));
     }
 
     /** The conditions of good rounds seldom read an input, so inputs that {@code given} excludes serve too. */
-    private <P extends RoundProcess<?, ?>> Lockstep<P> start(Protocol<P> algorithm) {
-        List<Object> inputs;
+    private List<Object> inputs() {
         try {
-            inputs = algorithm.someInputs(n);
+            return protocol.someInputs(n);
         } catch (ProtocolException noneIsGiven) {
-            inputs = Collections.nCopies(n, algorithm.inputs().domain(2, n).get(0));
+            return Collections.nCopies(n, protocol.inputs().domain(2, n).get(0));
         }
-        return Lockstep.start(algorithm, inputs);
     }
 }

@@ -59,6 +59,13 @@ class EnoughLiveTest {
         }
     }
 
+    @Test
+    void a_live_leader_is_enough_however_late_its_turn_of_several_phases_comes(@TempDir Path folder) throws Exception {
+        assertThat(ProgressLine.smallest(7, new LiveSets(ProvedSource.protocol("Term", 7, folder), 7)::areEnough))
+                .hasSize(7)
+                .allMatch(live -> live.size() == 1);
+    }
+
     /** The live members are given as bits, with p0 last. */
     @ParameterizedTest
     @CsvSource({
