@@ -129,13 +129,34 @@ class FirstCoordinatorTest {
                         + " simulated");
     }
 
+    @Test
+    void a_run_that_is_too_short_for_a_turn_of_each_process_is_refused() {
+        Ran ran = leaders("instances=4");
+
+        assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
+        assertThat(ran.err()).contains("first-coordinator needs at least 5 instances in a run");
+    }
+
+    @Test
+    void a_leader_cannot_last_if_the_phase_does_not_name_it() throws IOException {
+        Ran ran = naming("last", "");
+
+        assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
+        assertThat(ran.err()).contains("Naming asks for other coordinators than that of the phase");
+    }
+
     private Ran naming(String claims) throws IOException {
+        return naming("next", claims);
+    }
+
+    private Ran naming(String first, String claims) throws IOException {
         Files.writeString(folder.resolve("Naming.java"), NAMING.formatted(claims));
         return Ran.in(
                 folder,
                 "experiment",
                 "--set=protocol=Naming.java",
-                "--set=first-coordinator=next",
+                "--set=first-coordinator=" + first,
+                "--set=n=3",
                 "--set=instances=3",
                 "--set=repetitions=1",
                 "--out=o");

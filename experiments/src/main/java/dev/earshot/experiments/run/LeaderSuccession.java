@@ -3,13 +3,19 @@ package dev.earshot.experiments.run;
 import dev.earshot.experiments.FirstCoordinator;
 import dev.earshot.runtime.core.CoordinatorTurns;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
+import dev.earshot.specs.lockstep.StepException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** Chooses the first coordinator of each instance of one simulated run. */
@@ -24,10 +30,18 @@ final class LeaderSuccession {
 
     private int leader;
 
-    LeaderSuccession(Protocol<?> protocol, FirstCoordinator rule, int n) {
+    /**
+     * @param instances the most that the run has
+     * @throws RefusedException if the rule would measure something else than it says
+     */
+    LeaderSuccession(Protocol<?> protocol, FirstCoordinator rule, int n, int instances) {
         this.protocol = protocol;
         this.rule = rule;
         this.n = n;
+        if (rule != FirstCoordinator.P0 && instances < n) {
+            throw new RefusedException("every run begins with the coordinator p0, so first-coordinator needs at least "
+                    + n + " instances in a run; raise instances, or give a duration");
+        }
     }
 
     /**
@@ -41,6 +55,10 @@ final class LeaderSuccession {
             case NEXT -> (int) ((instance - 1) % n);
             case LAST -> leader;
         };
+        if (rule == FirstCoordinator.LAST && instance == 1 && !takesTurnsByPhase(inputs)) {
+            throw new RefusedException(protocol.name() + " asks for other coordinators than that of the phase, so it is"
+                    + " unknown which one led a decision; use first-coordinator: next, or leave it out");
+        }
         if (first != 0) {
             brokenPrecondition(first, inputs).ifPresent(broken -> {
                 throw new RefusedException(protocol.name() + " cannot begin with the coordinator p" + first
@@ -48,6 +66,28 @@ final class LeaderSuccession {
             });
         }
         return Pid.of(first);
+    }
+
+    /** Whether {@code rotating} is only ever given the phase, in two phases of lock-step rounds that lose nothing. */
+    private boolean takesTurnsByPhase(List<Object> inputs) {
+        Set<Integer> asked = new HashSet<>();
+        Coordinators watched = number -> {
+            asked.add(number);
+            return Coordinators.rotating(n).of(number);
+        };
+        Lockstep<?> run = Lockstep.start(protocol, inputs, watched, RecordedCoins.seeded(0));
+        try {
+            for (int phase = 0; phase < 2; phase = protocol.roundOrder().phase(run.round())) {
+                asked.clear();
+                run.step(HeardOfSets.same(n, PidSet.all(n)));
+                if (!Set.of(phase).containsAll(asked)) {
+                    return false;
+                }
+            }
+        } catch (StepException ofTheAuthor) {
+            // the run itself reports that
+        }
+        return true;
     }
 
     /** The group and the inputs were checked for turns from p0 on. */

@@ -85,7 +85,11 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
         this.goesQuiet = parameters.rules().has(RuntimeRule.QUIET);
         this.totals = new RunTotals(parameters, this::now);
         this.watcher = watcher;
-        this.leaders = new LeaderSuccession(protocol, parameters.firstCoordinator(), parameters.n());
+        this.leaders = new LeaderSuccession(
+                protocol,
+                parameters.firstCoordinator(),
+                parameters.n(),
+                parameters.design().mostInstances(parameters.instances()));
         this.walker = new CutWalker<>(protocol, parameters.checked());
         this.random = new SplittableRandom(seed);
         this.monitoring = new SplittableRandom(Long.reverse(seed) + 1);
