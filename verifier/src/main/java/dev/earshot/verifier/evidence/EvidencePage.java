@@ -130,7 +130,7 @@ final class EvidencePage {
     private static String expected(Check check) {
         return switch (check.expectation()) {
             case NO_ERROR -> "no error, if the claims hold";
-            case VIOLATION -> "a violation";
+            case VIOLATION -> "a violation, unless the run needs an overflow";
             case REACHED -> "a violation, which is a run that reaches the claim";
         };
     }
