@@ -4,6 +4,7 @@ import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Shape;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
@@ -40,7 +41,7 @@ public final class ConstantFields {
         this.initial = initial;
     }
 
-    /** The constant fields of a system. One that is 0, false or empty is none: its author has yet to write it. */
+    /** The constant fields of a system. One that has a default value is none: its author has yet to write it. */
     public static ConstantFields of(RoundSystem system) {
         return unchanging(system)
                 .where(field -> !isDefault(field.layout(), system.initial().updates()));
@@ -57,12 +58,21 @@ public final class ConstantFields {
                 .keptBy(system);
     }
 
-    /** Whether it is 0, false or an empty set, or holds only these. */
+    /** Whether it is 0, false, the first constant of an enum or an empty set, or holds only these. */
     private static boolean isDefault(Layout layout, List<Layout.Update> initial) {
         List<Function> content = (layout instanceof Layout.Maybe maybe ? maybe.content() : layout).functions();
         return initial.stream()
                 .filter(it -> content.contains(it.function()))
-                .allMatch(it -> it.value() instanceof Literal literal && literal.value() == 0);
+                .allMatch(it -> isFirstOfItsType(it.value()));
+    }
+
+    private static boolean isFirstOfItsType(Term value) {
+        return value instanceof Literal literal
+                ? literal.value() == 0
+                : value instanceof Apply constant
+                        && constant.symbol() instanceof Shape shape
+                        && shape.kind() == Shape.Kind.CONSTANT
+                        && shape.index() == 0;
     }
 
     /** Those of which an invariant that was found speaks, and that the system may therefore not read. */
