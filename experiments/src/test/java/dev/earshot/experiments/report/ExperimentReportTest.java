@@ -102,7 +102,8 @@ class ExperimentReportTest {
     void a_colour_stands_for_one_value_of_a_key_and_no_two_timeouts_share_one(String key, int colours, String grid)
             throws Exception {
         written(
-                "protocol: ToyOneThirdRule\ndelay: 2ms\nduration: 50ms\nrepetitions: 2\n" + grid.replace("; ", "\n"),
+                "protocol: ToyOneThirdRule\ndelay: 2ms\nduration: 50ms\nrepetitions: 2\nplots: all\n"
+                        + grid.replace("; ", "\n"),
                 folder);
         String page = Files.readString(folder.resolve("report.html"));
         Pattern legendEntry =

@@ -61,12 +61,13 @@ class MissedDecisionsTest {
         decide(LongStream.of(1));
         crash(2);
         decide(instances);
-        awaitEndOfInstances();
         crash(0, 1);
-        start(0, 1, 2);
+        start(0, 1);
+        awaitEndOfInstances();
+        start(2);
     }
 
-    /** Until p2 is suspected, the instances linger for it with their results, also across a restart. */
+    /** Until p2 is suspected, the instances linger for it with their results. A restart may resume those that had ended. */
     private void awaitEndOfInstances() {
         Members.await(
                 kit,
