@@ -471,6 +471,10 @@ class ResultProofsTest {
 
     /** @param isTried tells the sequents that the prover is given */
     private static boolean isProved(Protocol<?> protocol, Predicate<Sequent> isTried) {
+        return proofs(protocol, isTried).holdsIfTold(CLAIM, () -> false);
+    }
+
+    private static ResultProofs proofs(Protocol<?> protocol, Predicate<Sequent> isTried) {
         List<OutputReading> output = new ArrayList<>();
         RoundSystem system =
                 Reader.create().readWithRules(protocol, rule -> {}, output::add).orElseThrow();
@@ -488,7 +492,7 @@ class ResultProofsTest {
                                 instanceof Outcome.Proved;
             }
         };
-        return new ResultProofs(system, output.get(0), CLAIM::equals, solver).holdsIfTold(CLAIM, () -> false);
+        return new ResultProofs(system, output.get(0), CLAIM::equals, solver);
     }
 
     /** What each engine that executes the code says is false. */
@@ -520,6 +524,13 @@ class ResultProofsTest {
         assertThat(runsAgainst(protocol)).containsOnly(Optional.empty());
         assertThat(protocol.telling().results().gap()).isEmpty();
         assertThat(isProved(protocol, any -> true)).isTrue();
+    }
+
+    /** The claim holds where the told process is in the round of its teller. The sample finds one that lags. */
+    private static void assertBrokenOnlyByLagging(Protocol<?> protocol, String field) {
+        assertThat(runsAgainst(protocol)).map(Optional::isPresent).containsExactly(false, true, false);
+        assertThat(isProved(protocol, any -> true)).isTrue();
+        assertThat(proofs(protocol, any -> true).laggingRead(CLAIM, false)).contains("the field " + field);
     }
 
     private static <P extends RoundProcess<?, ?>> Protocol<P> inStep(Supplier<P> maker, PairClaim<P> claim) {
@@ -606,7 +617,6 @@ class ResultProofsTest {
                         "the fields imply the output",
                         ofAll(TwoPaths::new, p -> !p.done || p.output().isPresent())),
                 arguments("code that is guarded", ofAll(() -> new Buyer(true), p -> !p.decided() || p.decision() == 1)),
-                arguments("decisions that all make at once", ofAll(Punctual::new, p -> !p.decided() || p.hasEnded)),
                 arguments(
                         "a decision that is not the result",
                         ofAll(Doubled::new, p -> !p.handedOver() || !p.second().decided() || p.first().x > 0)));
@@ -616,6 +626,11 @@ class ResultProofsTest {
     @MethodSource("kept")
     void what_telling_leaves_true_is_proved(String what, Protocol<?> protocol) {
         assertKept(protocol);
+    }
+
+    @Test
+    void a_process_that_lags_is_told_before_the_round_in_which_all_decide() {
+        assertBrokenOnlyByLagging(ofAll(Punctual::new, p -> !p.decided() || p.hasEnded), "hasEnded");
     }
 
     static Stream<Arguments> aboutFields() {
@@ -721,7 +736,7 @@ class ResultProofsTest {
         Predicate<Sequent> isOfOneRound = sequent ->
                 sequent.hypotheses().stream().noneMatch(it -> it.label().equals("round Grant"));
 
-        assertKept(protocol);
+        assertBrokenOnlyByLagging(protocol, "credit");
         assertThat(isProved(protocol, isOfOneRound)).isFalse();
     }
 
