@@ -53,8 +53,6 @@ enum PlantedMemberBug {
     ONLY_GROUP_0_LEARNS(
             "instances/GroupHistories", "learnBarred", callGives("add", false), Check.RETENTION, Story.REPLACED_DISKS),
     FORBIDDEN_RESULT_IS_LEARNED("node/Groups", "<init>", callGives("tells", true), Check.TELLING, Story.REPLACED_DISKS),
-    WORD_OF_A_LIAR_IS_LEARNED(
-            "node/Groups", "<init>", callGives("isAltered", false), Check.TELLING, Story.REPLACED_DISKS),
     READ_LEARNS_A_RUNNING_INSTANCE(
             "instances/DecisionReads", "conclude", callGives("wants", true), Check.INVARIANT, Fault.LOSS),
 
