@@ -46,7 +46,9 @@ class JavacPluginTest {
         declarePlugin();
         String needsInvariant = text("Still", "1; y = 1")
                 .replace("int x;", "int x, y;")
-                .replace("update(Mailbox<Boolean> in) {}", "update(Mailbox<Boolean> in) { x = y; }");
+                .replace(
+                        "update(Mailbox<Boolean> in) {}",
+                        "update(Mailbox<Boolean> in) { int old = x; x = y; y = old; }");
         Javac.compiled(folder, "own.Still", needsInvariant);
 
         Ran inferred = Ran.onToy(folder, "infer", "own.Still", "--classpath", "classes");

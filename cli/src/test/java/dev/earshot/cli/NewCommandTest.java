@@ -46,7 +46,7 @@ class NewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--name=Ballot, 27", "--from=EIGByz, 27", "--gradle, 30"})
+    @CsvSource({"--name=Ballot, 28", "--from=EIGByz, 28", "--gradle, 30"})
     void no_template_leaves_a_gap(String option, int count) throws IOException {
         Ran.in(folder, "new", "vote", option);
 

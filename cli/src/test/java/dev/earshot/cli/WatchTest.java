@@ -119,7 +119,7 @@ class WatchTest {
 
             compiled("1");
 
-            assertThat(out.result()).startsWith("RESULT proved=1 refuted=0 ");
+            assertThat(out.result()).startsWith("RESULT proved=2 refuted=0 ");
         } finally {
             watch.interrupt();
             watch.join();
@@ -151,7 +151,7 @@ class WatchTest {
             assertThat(out.result()).startsWith("RESULT proved=0 refuted=1 ");
 
             Files.writeString(folder.resolve("Start.java"), StillSource.start("own", "1"));
-            assertThat(out.result()).startsWith("RESULT proved=1 refuted=0 ");
+            assertThat(out.result()).startsWith("RESULT proved=2 refuted=0 ");
         } finally {
             watch.interrupt();
             watch.join();

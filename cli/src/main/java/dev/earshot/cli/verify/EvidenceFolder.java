@@ -5,6 +5,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Words;
 import dev.earshot.verifier.evidence.Evidence;
+import dev.earshot.verifier.tla.TlaExport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,10 +86,11 @@ final class EvidenceFolder {
         } catch (IOException e) {
             throw Recordings.unwritable("the evidence", folder, e, OPTION);
         }
+        TlaExport tla = evidence.tla();
         return "evidence: " + folder.resolve(Evidence.README) + ", with "
-                + Words.count(evidence.tla().checks().size(), "check") + " for TLC and "
+                + Words.count(tla.checks().size(), "check") + " for TLC and "
                 + Words.count(evidence.scripts(), "SMT script") + "\n"
-                + evidence.tla().omissions().stream()
+                + tla.omissions().stream()
                         .map(it -> "  not exported to TLA+: " + it + "\n")
                         .collect(Collectors.joining());
     }
