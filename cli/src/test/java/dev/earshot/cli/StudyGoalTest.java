@@ -94,9 +94,9 @@ class StudyGoalTest {
     }
 
     static List<Path> studiesThatComeAlong() throws IOException {
-        try (Stream<Path> files = Stream.concat(
-                Files.walk(Repository.root().resolve("docs")),
-                Files.walk(Repository.root().resolve("benchmarks/studies")))) {
+        try (Stream<Path> docs = Files.walk(Repository.root().resolve("docs"));
+                Stream<Path> benchmarks = Files.walk(Repository.root().resolve("benchmarks/studies"))) {
+            Stream<Path> files = Stream.concat(docs, benchmarks);
             List<Path> studies = new ArrayList<>();
             for (Path file : files.filter(it -> it.toString().endsWith(".yaml")).toList()) {
                 // the reader of the manual writes the algorithm of quorums.yaml

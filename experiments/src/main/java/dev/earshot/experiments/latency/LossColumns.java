@@ -36,7 +36,7 @@ final class LossColumns {
                 .mapToDouble(column -> CellNumberParser.estimate(
                         row.cell(column).replace("%", "").strip()))
                 .filter(Double::isFinite)
-                .forEach(reported::accept);
+                .forEach(reported);
     }
 
     void noteIn(DelayFileOptions options) {

@@ -42,7 +42,7 @@ record CrashStory(List<String> lines, Duration start, int instances, Duration de
     /** The same in rounds that all wait for their timeout, and so are perfect. */
     static CrashStory perfect(int n, PidSet live) {
         return new CrashStory(
-                List.of(crash(n, live, "0ms"), "close: timeout-only"), Duration.ZERO, 1, Duration.ofSeconds(600));
+                List.of(crash(n, live, "0ms"), "close: timeout-only"), Duration.ZERO, 1, Duration.ofMinutes(10));
     }
 
     /** The stories in which the network fails for a while, and then heals. */
