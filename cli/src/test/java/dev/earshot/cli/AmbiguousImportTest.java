@@ -27,9 +27,7 @@ class AmbiguousImportTest {
 
         assertThat(compiling(program)).contains("reference to Read is ambiguous");
         assertThat(compiling(CURE + program)).isEmpty();
-        assertThat(Repository.root().resolve("docs/reference/actors.md"))
-                .content()
-                .contains("`" + CURE + "`");
+        assertThat(Repository.root().resolve("docs/deploy/akka.md")).content().contains("`" + CURE + "`");
     }
 
     private String compiling(String source) throws IOException {

@@ -103,14 +103,13 @@ class ApiTest {
         return named;
     }
 
-    /** All but the design decisions, and the page on upgrading, which says what became of types that were public. */
+    /** All but the design decisions. */
     private static List<Path> documents() {
         return Stream.of("README.md", "docs", "cli/src/main/resources")
                 .map(MainSourceFile.ROOT::resolve)
                 .flatMap(place -> Stream.concat(
                         MainSourceFile.files(place, ".md").stream(), MainSourceFile.files(place, ".java").stream()))
-                .filter(file ->
-                        !file.endsWith("upgrading.md") && !file.getParent().endsWith("adr"))
+                .filter(file -> !file.getParent().endsWith("adr"))
                 .toList();
     }
 

@@ -17,7 +17,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Reads all results of an archive of format 5, in which only the values have checksums. See docs/formats/journal.md.
+ * Reads all results of an archive of format 5, in which only the values have checksums.
+ *
+ * <p>The file is the MVStore alone. A value ends with a CRC32C of the salt, the group, the instance and the result; the
+ * first three are big-endian integers of 32, 32 and 64 bits. The checkpoint has the salt in place of the archive's name.
  *
  * <p>The rest of the tree is checked against itself. The walk follows no key, so a wrong one cannot hide a result. Each
  * result must then be found by its key, at the rank that the counts in the nodes give it.
