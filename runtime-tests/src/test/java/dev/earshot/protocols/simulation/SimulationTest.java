@@ -22,7 +22,7 @@ class SimulationTest {
         seeds.forEach(seed -> Simulation.run(story, seed, coverage, null).ifPresent(violation -> {
             throw new AssertionError(
                     "seed " + seed + " of " + story + " violates " + violation.getMessage()
-                            + "; docs/internals/testing.md says how to replay it",
+                            + "; docs/internals/trust.md says how to replay it",
                     violation);
         }));
     }

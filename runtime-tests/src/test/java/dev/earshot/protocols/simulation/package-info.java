@@ -1,2 +1,2 @@
-/** Deterministic simulation of whole members under faults; see docs/internals/testing.md. */
+/** Deterministic simulation of whole members under faults; see docs/internals/trust.md. */
 package dev.earshot.protocols.simulation;
