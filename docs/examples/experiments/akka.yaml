@@ -11,3 +11,6 @@ repetitions: 100
 x: delay
 rules: default
 warm-up: none
+
+# Run this file with and without --set engine=akka, and compare the two folders with --ignore engine.
+# benchmarks/README.md has measurements.

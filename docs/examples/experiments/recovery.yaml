@@ -13,3 +13,15 @@ repetitions: 20
 x: journal
 rules: default
 warm-up: none
+
+# The latency is the mean without crashes:
+#
+# | journal | latency, ms | decisions/s | decided with crashes, % |
+# |---------|-------------|-------------|-------------------------|
+# | none    | 11          | 94          | 96.4                    |
+# | 0 ms    | 11          | 94          | 100.0                   |
+# | 1 ms    | 15          | 65          | 100.0                   |
+# | 5 ms    | 36          | 28          | 100.0                   |
+#
+# A decision takes five syncs in a row: one before each of the four messages of a phase, and one before the result.
+# Without a journal, an instance that loses a majority to crashes is never decided, so the study exits with 2.

@@ -10,3 +10,11 @@ synchroniser: [default, broadcast, relayed]
 random-numbers: shared
 repetitions: 500
 rules: plain
+
+# Waiting for a majority's wish costs time. Relaying it saves messages when rounds time out.
+#
+# | synchroniser | mean, ms | messages | p0 down: mean, ms | p0 down: messages |
+# |--------------|----------|----------|-------------------|-------------------|
+# | default      | 29       | 48       | 131               | 180               |
+# | broadcast    | 51       | 73       | 165               | 182               |
+# | relayed      | 55       | 65       | 181               | 111               |

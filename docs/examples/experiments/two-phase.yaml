@@ -11,3 +11,5 @@ instances: 50
 repetitions: 40
 x: n
 rules: plain
+
+# Result: aborting at the first NO saves under 1 ms at n = 2, and about 5 ms at n = 10.

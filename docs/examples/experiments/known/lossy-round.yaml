@@ -10,3 +10,5 @@ limit: 7ms
 repetitions: 5000
 rules: plain
 warm-up: none
+
+# Known value: (3q^2 - 2q^3)^4, if a message arrives with probability q. Pass --undecided 100%.

@@ -9,3 +9,5 @@ timeout: never
 catch-up: never
 repetitions: 5000
 rules: plain
+
+# Known value: (1 + 1/2 + ... + 1/6) * 10 ms = 24.5 ms.

@@ -10,3 +10,6 @@ catch-up: first
 limit: 300ms
 repetitions: 10000
 rules: plain
+
+# Known value: 5.2 % and 18.1 % (Ongaro, "Consensus: Bridging Theory and Practice", 2014, "How common are split
+# votes?"). Pass --classpath Election.java and --undecided 100%.

@@ -18,3 +18,8 @@ x: high
 goal: p95
 plot-y: p95
 warm-up: none
+
+# Result: where followers wait 150 to 155 ms, a candidate's timeout of 23 to 46 ms lowers the 95th percentile of an
+# election from 5,037 ms to 259. With 150 to 300 ms, it falls from 350 ms to 248.
+#
+# Not modelled: logs, and the times at which the followers last heard the old leader.

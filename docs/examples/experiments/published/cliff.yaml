@@ -10,3 +10,18 @@ rules: [plain, default]
 limit: 20s
 repetitions: 1
 warm-up: none
+
+# A follower sends its estimate, and waits a round trip for the coordinator's proposal. A longer timeout gives a
+# decision after four delays, and a shorter one loses every proposal. Latency in ms, by timeout ("never" is beyond the
+# limit):
+#
+# |                        | 120 ms | 150 ms | 179 ms | 181 ms | 250 ms | 500 ms |
+# |------------------------|--------|--------|--------|--------|--------|--------|
+# | derived                | never  | never  | never  | 360    | 360    | 360    |
+# | Earshot, plain         | never  | never  | never  | 360    | 360    | 360    |
+# | Earshot, default rules | 1,920  | 2,370  | 2,689  | 360    | 360    | 360    |
+#
+# Under the default rules, a timeout that is too short seems to work: the instance waits ten timeouts, and then timed
+# rounds decide.
+#
+# Not modelled: Raft itself, and varying delays, which turn the cliff into a slope.

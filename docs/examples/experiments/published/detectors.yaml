@@ -25,3 +25,9 @@ warm-up: 200
 repetitions: 5
 goal: measure:mistakes per heartbeat
 plot-x: measure:timeout-ms
+
+# Each instance is a heartbeat, and the mean timeout stands for the detection time. Without loss, a fixed timeout t errs
+# with probability e^(-t/20 ms). Chen's estimator and the φ detector lie on that curve, since the delays are
+# independent. Jacobson's errs more often at the same mean timeout.
+#
+# Not modelled: correlated delays, and a crash.

@@ -11,3 +11,19 @@ close: [enough, timeout-only]
 rules: plain
 repetitions: 1
 x: delay
+
+# The k rounds whose timeouts are below the delay D are wasted. That takes 10 k(k + 1)/2 ms with a step, and 10 (2^k -
+# 1) ms with doubling. The next round decides after D, or after its timeout if rounds are waiting for that. These sums
+# are derived here, and not taken from the papers. The latencies, in ms, equal them exactly:
+#
+# | D      | step   | doubling | waiting, step | waiting, doubling |
+# |--------|--------|----------|---------------|-------------------|
+# | 25 ms  | 55     | 55       | 60            | 70                |
+# | 85 ms  | 445    | 235      | 450           | 310               |
+# | 325 ms | 5,605  | 955      | 5,610         | 1,270             |
+# | 995 ms | 50,495 | 2,265    | 50,500        | 2,550             |
+#
+# A step costs time quadratic in D, and doubling costs less than 3D. Doubling can overshoot by a factor of two, which
+# matters only where a round waits for its timeout.
+#
+# Not modelled: the algorithms of the two papers, faulty leaders, loss and varying delays.

@@ -15,3 +15,7 @@ y-label: time until three good rounds in ms
 legend:
   - good-rounds=synchrony as eventual synchrony
   - good-rounds=leader as leader and majority
+
+# If a round is good with probability g, three good rounds in a row take (1 - g^3) / ((1 - g) g^3) timeouts.
+#
+# Not modelled: the paper's algorithms, and delays that differ between links.

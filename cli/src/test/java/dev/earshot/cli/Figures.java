@@ -13,45 +13,54 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A table of docs/measure/studies.md with what an experiment in virtual time measured, which is the same on every
- * machine. Of each place the first number is compared, with its interval if it has one; {@code -Dgolden.update=true}
+ * A table, in the comments of a study file or in a page, with what the study measured in virtual time. That is the same
+ * on every machine. Of each place the first number is compared, with its interval if it has one; {@code -Dgolden.update=true}
  * writes the one that is measured.
  */
 final class Figures {
 
     private static final Pattern FIGURE = Pattern.compile("never|[0-9]+(?:[.,][0-9]+)*(?: \\[[0-9]+, [0-9]+])?");
 
+    private static final Pattern ROW = Pattern.compile("(# )?\\|.*");
+
     private final List<String> lines;
     private final int header;
     private final Path page;
 
-    /** The first table below the heading that names the experiment. */
+    /** The table in the comments of the study's file. */
     Figures(String experiment) {
-        this("measure/studies.md", experiment);
+        this(file(experiment), "experiment: .*");
     }
 
-    Figures(String file, String experiment) {
-        page = Repository.root().resolve("docs").resolve(file);
+    /** The first table of a page below the heading that names the study. */
+    Figures(String page, String experiment) {
+        this(Repository.root().resolve("docs").resolve(page), "###? .*`" + experiment + "\\.yaml`.*");
+    }
+
+    private Figures(Path page, String lineAbove) {
+        this.page = page;
         try {
             lines = new ArrayList<>(Files.readAllLines(page));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         int line = 0;
-        while (!lines.get(line).matches("###? .*`" + experiment + "\\.yaml`.*")) {
+        while (!lines.get(line).matches(lineAbove)) {
             line++;
         }
-        while (!lines.get(line).startsWith("|")) {
+        while (!ROW.matcher(lines.get(line)).matches()) {
             line++;
         }
         header = line;
     }
 
+    static Path file(String experiment) {
+        return Repository.root().resolve("docs/examples/experiments/" + experiment + ".yaml");
+    }
+
     /** The settings that were run of the experiment, with whatever is set otherwise on the command line. */
     static List<JsonNode> cells(Path folder, String experiment, String... options) {
-        String file = Repository.root()
-                .resolve("docs/examples/experiments/" + experiment + ".yaml")
-                .toString();
+        String file = file(experiment).toString();
         String[] command = Stream.concat(
                         Stream.of("experiment", file, "--format", "json", "--out", "out"), Stream.of(options))
                 .toArray(String[]::new);
@@ -104,7 +113,7 @@ final class Figures {
 
     private String[] fields(int line) {
         String text = lines.get(line);
-        if (!text.startsWith("|")) {
+        if (!ROW.matcher(text).matches()) {
             throw new AssertionError("there is no such row above " + page.getFileName() + ":" + (line + 1));
         }
         return text.split("\\|");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tables of docs/measure/studies.md say what is measured. A figure does not depend on what else is in the grid, so
+ * The tables beside the example studies say what is measured. A figure does not depend on what else is in the grid, so
  * every CI run measures a part of each table, and the heavy one all of them.
  */
 class FiguresTest {

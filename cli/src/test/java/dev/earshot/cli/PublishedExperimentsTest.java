@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of docs/examples/experiments/published agree with figures that owe nothing to Earshot, and with the manual. */
+/** The files of docs/examples/experiments/published agree with figures that owe nothing to Earshot, and with their comments. */
 @Tag("medium")
 class PublishedExperimentsTest {
     private static final double LAN_DELAY = 7.5;
@@ -43,7 +43,7 @@ class PublishedExperimentsTest {
     }
 
     private void elections(String... options) throws IOException {
-        Figures table = new Figures("elections");
+        Figures table = new Figures("published/elections");
         for (JsonNode cell : electionCells(options)) {
             double[] range = numbers(setting(cell, "timeout"));
             double least = range[0];
@@ -107,7 +107,7 @@ class PublishedExperimentsTest {
         assertThat(mean(cells.get(0))).isCloseTo(475, withinPercentage(6));
         assertThat(mean(cells.get(1))).isCloseTo(650, withinPercentage(6));
         assertThat(mean(cells.get(1))).isCloseTo(ongaro(300, 300, 35, 3), withinPercentage(4));
-        assertThat(Repository.root().resolve("docs/measure/studies.md"))
+        assertThat(Figures.file("published/elections"))
                 .content()
                 .contains(
                         "Earshot gives " + whole(mean(cells.get(0))) + " ms and " + whole(mean(cells.get(1))) + " ms");
@@ -125,7 +125,7 @@ class PublishedExperimentsTest {
 
     @Test
     void a_growing_timeout_costs_the_sum_of_the_timeouts_below_the_delay() {
-        Figures table = new Figures("growth");
+        Figures table = new Figures("published/growth");
         List<JsonNode> cells = Figures.cells(folder, "published/growth");
 
         for (JsonNode cell : cells) {
@@ -146,7 +146,7 @@ class PublishedExperimentsTest {
 
     @Test
     void plain_rounds_decide_in_four_delays_above_the_round_trip_and_never_below_it() {
-        Figures table = new Figures("cliff");
+        Figures table = new Figures("published/cliff");
         List<JsonNode> cells = Figures.cells(folder, "published/cliff");
 
         for (JsonNode cell : cells) {

@@ -79,7 +79,7 @@ class PassKeysTest {
         "cli/src/main/java/dev/earshot/cli/verify/VerifyCommand.java, Corpus Figures Shard",
         "rounds-runtime/src/main/java/dev/earshot/runtime/core/Rounds.java, Figures Shard",
         "docs/examples/Raft.java, Figures Shard",
-        "docs/measure/studies.md, ''",
+        "docs/prove/sequences.md, ''",
         "docs/start/install.md, ''",
         "CHANGELOG.md, ''",
         "verifier/src/test/java/ProverTest.java, ''",
@@ -97,10 +97,10 @@ class PassKeysTest {
 
     @Test
     void a_new_row_of_a_table_voids_the_passes_of_the_parts_that_check_it() throws IOException {
-        SampleClone clone = clone("a", "docs/measure/studies.md");
+        SampleClone clone = clone("a", "docs/prove/sequences.md");
         passAll(clone.checkout("17"));
 
-        clone.shell("printf '\\n| none | 20 |' >>docs/measure/studies.md");
+        clone.shell("printf '\\n| none | 20 |' >>docs/prove/sequences.md");
 
         assertThat(stale(clone.checkout("17"))).isEqualTo("Figures");
     }
@@ -116,7 +116,7 @@ class PassKeysTest {
                         "corpus/README.md",
                         "benchmarks/README.md",
                         "docs/prove/proofs.md",
-                        "docs/measure/studies.md",
+                        "docs/prove/sequences.md",
                         "docs/start/install.md"))
                 .allMatch(page -> !inputs.contains(page) || inputs.readsOnlyTablesOf(page));
     }
