@@ -14,7 +14,6 @@ public record Roles(Duration low, Duration high, Duration candidate, double grow
         return new Timeouts() {
             private int lost;
 
-            // region timeout
             @Override
             public long nanos(int kind, int expired) {
                 boolean isCandidate = context.coordinates();
@@ -26,7 +25,6 @@ public record Roles(Duration low, Duration high, Duration candidate, double grow
                 long least = (long) (candidate.toNanos() * Math.pow(growth, lost - 1));
                 return context.uniform(least, 2 * least);
             }
-            // endregion
         };
     }
 }

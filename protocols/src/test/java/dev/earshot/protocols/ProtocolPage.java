@@ -205,7 +205,7 @@ final class ProtocolPage {
                     .collect(Collectors.joining(" | ", "| ", " |\n")));
         }
         if (!progress.isEmpty()) {
-            page.append("\nWhat termination needs [on a stable network](../reference/progress.md):\n\n");
+            page.append("\nWhat termination needs [on a stable network](../reference/rounds.md#the-promise):\n\n");
             progress.forEach(page::append);
         }
         return page.toString();

@@ -75,7 +75,7 @@ class SwiftRoundsTest {
 
     @Test
     void without_faults_only_the_algorithms_that_the_manual_names_wait_for_a_timeout() throws Exception {
-        String manual = Files.readAllLines(Path.of("../docs/measure/running.md")).stream()
+        String manual = Files.readAllLines(Path.of("../docs/reference/rounds.md")).stream()
                 .filter(line -> line.contains("need a timeout without any fault"))
                 .findFirst()
                 .orElseThrow();

@@ -17,7 +17,21 @@ import java.util.zip.CRC32;
 final class ShardLines {
     static final String FORMAT = "earshot-shard/";
 
-    /** The newest version. In version 1 experiments have no histograms and no rows, and 2 counts no told results. */
+    /**
+     * The newest version. Each earlier one lacks what the next lacks, and more:
+     *
+     * <ul>
+     *   <li>6: the window of a run, and the traits of its setting;
+     *   <li>5: the length of a run, and the fact {@code rules by default};
+     *   <li>4: the excluded stragglers, and the longest gap;
+     *   <li>3: the count of overridden instances;
+     *   <li>2: the origins of results, and the count of fallbacks;
+     *   <li>1: the records {@code rows}, and the metrics after {@code cold}.
+     * </ul>
+     *
+     * <p>A shard that does not name them has the rules {@code 0.5}, the catch-up {@code first}, the timeout {@code
+     * backoff(100ms, factor 2, cap 2s)} and the warm-up rule {@code within}.
+     */
     static final int VERSION = 7;
 
     static final String FIRST_LINE = FORMAT + VERSION;

@@ -22,7 +22,9 @@ public final class Rows {
 
     /**
      * The newest version of the columns. Each appends to the one before: 1 to 5 are those of 0.4.0 to 0.8.0, 7 is
-     * that of 0.9.0, and 8 that of 0.10.0.
+     * that of 0.9.0, and 8 that of 0.10.0. Version 1 ends with {@code cold}, 2 before {@code algorithm_messages}, 3 with
+     * {@code time_series}, 4 with {@code fell_back}, 5 with {@code overridden}, 6 with {@code sidelined_processes}, 7 with
+     * {@code longest_gap_ns} and the named arguments, 8 with {@code length_ns} and the measures, and 9 with {@code traits}.
      */
     static final int LAYOUT = 9;
 

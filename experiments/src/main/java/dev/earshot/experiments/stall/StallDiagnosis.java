@@ -138,7 +138,7 @@ public final class StallDiagnosis {
                 ? Optional.empty()
                 : Optional.of("others are " + lag
                         + " rounds ahead; if a longer --limit does not let the rest catch up, they have"
-                        + " forgotten messages that it must wait for (docs/reference/progress.md)");
+                        + " forgotten messages that it must wait for (docs/reference/rounds.md)");
     }
 
     /** A crashed process was last heard of in its last round, or in the one before. */
@@ -152,7 +152,7 @@ public final class StallDiagnosis {
                         && !new LiveSets(setting.protocol(), record.n()).areEnough(live)
                 ? Optional.of("the live processes are too few, so they wait " + repeat
                         + " rounds ahead of a crashed one, which might need their messages; going on takes a majority,"
-                        + " or enough for the good rounds of a termination claim (docs/reference/progress.md)")
+                        + " or enough for the good rounds of a termination claim (docs/reference/rounds.md)")
                 : Optional.empty();
     }
 

@@ -3,6 +3,10 @@ package dev.earshot.runtime.policy;
 /**
  * The timeouts of one process as they are now. Not thread-safe. Methods that are called per round or per message do not
  * allocate.
+ *
+ * <p>The runtime asks only about rounds that happen, so it does not know the cap of a user's policy. On a slow network a new
+ * instance therefore starts with at most the longest timeout given so far, unless flow control raises it. The promise of
+ * progress holds for the timeout that the policy gives after many have expired.
  */
 public interface Timeouts {
     /**

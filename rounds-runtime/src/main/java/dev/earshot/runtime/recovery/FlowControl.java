@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps retries from overloading a group, by five rules. {@code docs/deploy/overload.md} has the argument.
+ * Keeps retries from overloading a group, by five rules.
  *
  * <ol>
  *   <li>A timeout is at least two round trips. So a queue causes no retries.
@@ -23,6 +23,18 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A parked instance sets no timer, and a new one sends nothing until it is heard of. All times are nanoseconds.
+ *
+ * <p>Given a stable network, a live quorum and a load below the capacity, the spare capacity drains a backlog:
+ *
+ * <ul>
+ *   <li>Instances cost what they usually do. By rule 1 a measured queue causes no timeout, and by rule 2 only the instances of
+ *       the outage's first moments have lost messages.
+ *   <li>Queues are measured in time. By rule 3 the running instances at most double in the time that one takes, and rule 1
+ *       leaves room for that. By rule 4 queues stop growing well below the longest timeout.
+ *   <li>Every instance is woken. One always runs, so the probes hear each other. A running instance then ends and wakes
+ *       another, or it keeps timing out, and after a bounded number of timeouts each further one wakes another. Members wake
+ *       in the same order, so they run the same instances.
+ * </ul>
  */
 public final class FlowControl<P extends RoundProcess<?, ?>> implements Recovery<P>, TimeoutFloor {
     private enum State {

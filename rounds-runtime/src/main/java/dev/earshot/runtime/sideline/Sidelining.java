@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one member agrees with its peers on who is late. {@code docs/deploy/overload.md} describes the rule.
+ * How one member agrees with its peers on who is late. {@code docs/reference/rounds.md} describes the rule.
  *
  * <p>Time passes in beats. During a {@link Survey}, and while anybody complains, the member sends each peer a report in each beat.
  * The report has timestamps for the {@link LatenessDetector}, and the member's {@link Complaints}. It rides on a batch if there is

@@ -88,7 +88,7 @@ class WaitingMinorityTest {
                         "p2 p3 p4 had crashed",
                         "the live processes are too few, so they wait 64 rounds ahead of a crashed one, which might"
                                 + " need their messages; going on takes a majority, or enough for the good rounds of a"
-                                + " termination claim (docs/reference/progress.md)");
+                                + " termination claim (docs/reference/rounds.md)");
     }
 
     private static boolean decides(String faults) {

@@ -29,7 +29,7 @@ class WorstScheduleTest {
     private static final long SEED = Long.getLong("seeds.first", 0);
     private static final int PARTS = 4;
 
-    /** Those that docs/reference/progress.md names. */
+    /** Those that docs/reference/rounds.md names. */
     private static final Set<String> MAY_BLOCK = Set.of("PbftView", "LeaderLease", "CentralLock", "DynamicMembership");
 
     static List<String> names() {

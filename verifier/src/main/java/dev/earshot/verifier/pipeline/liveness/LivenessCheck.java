@@ -217,7 +217,7 @@ public final class LivenessCheck {
             EarlyClosingExample early = doubt.early().get();
             String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
                     + " can close it too early: " + early.text() + ". \"" + chain.name()
-                    + "\" may then have to wait for the slow timed rounds (docs/reference/progress.md);"
+                    + "\" may then have to wait for the slow timed rounds (docs/reference/rounds.md);"
                     + (rule.where().isEmpty() ? " override enough(), and" : " remove enough(), or")
                     + " make it true only when further messages cannot change the outcome";
             warnings.add(new LivenessRequirements.Warning(chain.name(), round.name(), where, early.n(), text));
