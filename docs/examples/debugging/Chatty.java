@@ -31,7 +31,6 @@ public final class Chatty extends DecidingProcess<Integer, Integer> {
             out.broadcast(x);
         }
 
-        // region update
         @Override
         public void update(Mailbox<Integer> in) {
             System.out.println("got " + in);
@@ -43,7 +42,6 @@ public final class Chatty extends DecidingProcess<Integer, Integer> {
                 }
             }
         }
-        // endregion
     }
 
     static final class Claims implements Specification<Chatty> {

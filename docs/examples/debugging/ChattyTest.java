@@ -1,4 +1,3 @@
-// region imports
 import static dev.earshot.specs.lockstep.Scenario.heard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,7 +5,6 @@ import dev.earshot.specs.lockstep.IsolatedProcess;
 import dev.earshot.specs.lockstep.Scenario;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-// endregion
 
 class ChattyTest {
     // region scenario
