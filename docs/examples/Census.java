@@ -14,7 +14,6 @@ import java.util.Map;
 
 /** Each process learns the inputs of all, also through others, and decides the table once it is complete. */
 public final class Census extends DecidingProcess<Integer, Map<Pid, Integer>> {
-    // region state
     int x;
     final Map<Pid, Integer> known = new HashMap<>();
 
@@ -40,7 +39,6 @@ public final class Census extends DecidingProcess<Integer, Map<Pid, Integer>> {
             }
         }
     }
-    // endregion
 
     @Override
     protected List<Round<?>> rounds() {

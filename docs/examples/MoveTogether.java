@@ -4,8 +4,12 @@ import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 
-// region signals
-/** Gives up on a round only when a majority has timed out in it, or another process has left it. */
+/**
+ * Gives up on a round only when a majority has timed out in it, or another process has left it.
+ *
+ * <p>Signals can be lost, repeated or late. {@code timedOut} is called again at every timeout, which replaces a lost
+ * signal. The set counts a repeated signal once, and the round number identifies a late one.
+ */
 public final class MoveTogether implements Synchroniser {
     @Override
     public Pacer forInstance(Progress progress) {
@@ -38,4 +42,3 @@ public final class MoveTogether implements Synchroniser {
         };
     }
 }
-// endregion

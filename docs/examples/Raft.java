@@ -401,10 +401,8 @@ public final class Raft extends RoundProcess<Integer, Integer> {
 
         /** 4. The replies to an entry may arrive in different phases. Meanwhile, no election passes the entry by. */
         private static void replication(Spec<Raft> spec) {
-            // region reply
             spec.invariant("a reply is true", g -> g.forAll(q -> q.replyTo == null || isTrue(q, g.at(q.replyTo))))
                     .after(AppendEntries.class);
-            // endregion
             spec.lemma("an inherited entry stays", (g, after) -> g.forAll(p -> p.atAllIndices(i ->
                             !inherited(g, i, p.term(i)) || after.at(p).has(i, p.term(i)))))
                     .in(AppendEntries.class);

@@ -11,14 +11,12 @@ import java.util.List;
 
 /** A log of any length: each coordinator takes the most recent log of a majority, and fills the next slot. */
 public final class SlotLog extends CoordinatedProcess<Integer, Integer> {
-    // region state
     record Stamped(List<Integer> log, int ts) {}
 
     int command; // what this process appends when it coordinates
     List<Integer> log = List.of(); // the last log that it adopted
     int ts; // the phase of that adoption plus one, or 0
     List<Integer> committed = List.of(); // the slots that it knows to be final
-    // endregion
 
     @Override
     protected void init(Integer input) {
@@ -36,7 +34,6 @@ public final class SlotLog extends CoordinatedProcess<Integer, Integer> {
             out.send(coord(), new Stamped(log, ts));
         }
 
-        // region collect
         @Override
         public void update(Mailbox<Stamped> in) {
             if (in.isMajority()) {
@@ -46,7 +43,6 @@ public final class SlotLog extends CoordinatedProcess<Integer, Integer> {
                 ts = phase() + 1;
             }
         }
-        // endregion
     }
 
     final class Propose extends FromCoordinator<List<Integer>> {
@@ -82,16 +78,13 @@ public final class SlotLog extends CoordinatedProcess<Integer, Integer> {
         }
     }
 
-    // region prefix
     static boolean isPrefix(List<Integer> a, List<Integer> b) {
         return a.size() <= b.size() && a.equals(b.subList(0, a.size()));
     }
-    // endregion
 
     static final class Claims implements Specification<SlotLog> {
         @Override
         public void specify(Spec<SlotLog> spec) {
-            // region claims
             spec.invariant(
                     "committed slots agree",
                     g -> g.forAll(p ->
@@ -100,16 +93,14 @@ public final class SlotLog extends CoordinatedProcess<Integer, Integer> {
                     "committed slots stay",
                     (before, after) -> before.forAll(p -> isPrefix(p.committed, after.at(p).committed)));
             spec.reachable("two slots are committed", g -> g.exists(p -> p.committed.size() == 2));
-            // endregion
-            // region invariants
             spec.invariant("timestamps are of earlier phases", g -> g.forAll(p -> p.ts <= g.phase()))
                     .after(Commit.class);
+            // the lock: every coordinator hears of a more recent log than one that lacks a committed slot
             spec.invariant(
                             "a log has all committed slots, or a majority has a later one",
                             g -> g.forAll(p -> g.forAll(
                                     q -> isPrefix(q.committed, p.log) || 2 * g.count(r -> r.ts > p.ts) > g.n())))
                     .after(Commit.class);
-            // endregion
         }
     }
 }

@@ -31,7 +31,6 @@ public final class StreamVote extends DecidingProcess<Integer, Integer> {
             out.broadcast(x);
         }
 
-        // region update
         @Override
         public void update(Mailbox<Integer> in) {
             if (3 * in.size() <= 2 * n()) {
@@ -39,6 +38,7 @@ public final class StreamVote extends DecidingProcess<Integer, Integer> {
             }
             Map<Integer, Long> tally = in.stream().collect(Collectors.groupingBy(v -> v, Collectors.counting()));
             long most = 0;
+            // the smaller key breaks a tie, so equal mailboxes give the same value in any order of the entries
             for (Map.Entry<Integer, Long> entry : tally.entrySet()) {
                 if (entry.getValue() > most || (entry.getValue() == most && entry.getKey() < x)) {
                     most = entry.getValue();
@@ -49,7 +49,6 @@ public final class StreamVote extends DecidingProcess<Integer, Integer> {
                 decide(x);
             }
         }
-        // endregion
     }
 
     static final class Claims implements Specification<StreamVote> {

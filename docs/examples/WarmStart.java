@@ -18,7 +18,6 @@ public final class WarmStart extends DecidingProcess<Integer, Integer> {
         x = input;
     }
 
-    // region opening
     @Override
     protected List<Round<?>> openingRounds() {
         return List.of(new Align());
@@ -29,6 +28,7 @@ public final class WarmStart extends DecidingProcess<Integer, Integer> {
         return List.of(new Vote());
     }
 
+    /** Safe only as an opening: after a decision, a small value could displace the decided one. */
     final class Align extends Round<Integer> {
         @Override
         public void send(Outbox<Integer> out) {
@@ -42,7 +42,6 @@ public final class WarmStart extends DecidingProcess<Integer, Integer> {
             }
         }
     }
-    // endregion
 
     final class Vote extends Round<Integer> {
         @Override

@@ -19,7 +19,6 @@ final class Poll extends RoundProcess<Poll.Option, Integer> {
         E
     }
 
-    // region algorithm
     Option vote = Option.A;
     int seat;
     boolean hasWinner = true;
@@ -47,7 +46,6 @@ final class Poll extends RoundProcess<Poll.Option, Integer> {
                     || 5 * in.countOf(Option.E) >= size;
         }
     }
-    // endregion
 
     @Override
     protected List<Round<?>> rounds() {
@@ -60,12 +58,9 @@ final class Poll extends RoundProcess<Poll.Option, Integer> {
     }
 
     static void tallies(Spec<Poll> spec) {
-        // region fifth
         spec.invariant("an option has a fifth", g -> g.forAll(p -> p.hasWinner));
-        // endregion
     }
 
-    // region votes
     static int votes(Global<Poll> g, Poll p, Option one, Option other) {
         return g.count(q -> g.heard(p, q) && (q.vote == one || q.vote == other));
     }
@@ -82,7 +77,6 @@ final class Poll extends RoundProcess<Poll.Option, Integer> {
         return g.heardCount(p)
                 <= votes(g, p, Option.A, Option.B) + votes(g, p, Option.C, Option.D) + votes(g, p, Option.E);
     }
-    // endregion
 
     static void lemmas(Spec<Poll> spec) {
         // region lemma
