@@ -127,7 +127,7 @@ public final class StallDiagnosis {
         return couldBeTold
                 ? telling.harm()
                         .map(harm -> "no result is told, since that would break \"" + harm.claim()
-                                + "\" (docs/reference/results.md)")
+                                + "\" (docs/reference/model.md)")
                 : Optional.empty();
     }
 
