@@ -26,7 +26,7 @@ class OtherSystemsTest {
 
     @Test
     void so_do_spring_boot_junit_4_and_modules_without_tests() throws Exception {
-        passes(".ci/builds spring_boot junit_4 modules_without_tests");
+        passes(".ci/builds spring_boot_3 spring_boot_4 junit_4 modules_without_tests");
     }
 
     @Test

@@ -258,6 +258,15 @@ class ProjectClassesTest {
     }
 
     @Test
+    void the_script_lets_maven_finish_the_classes() throws IOException {
+        useScript();
+
+        sample(folder, "OneThirdRule");
+
+        assertThat(folder.resolve("builds")).content().startsWith("./mvnw -B -q process-classes ");
+    }
+
+    @Test
     void a_build_that_names_no_module_has_failed() throws IOException {
         useScript();
         write("silent", "");

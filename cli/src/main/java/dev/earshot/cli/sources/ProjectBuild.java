@@ -35,9 +35,10 @@ public final class ProjectBuild {
         this.work = project.root().resolve(".earshot/target");
         this.log = work.resolve("compile.log");
         String version = resource("/dev/earshot/cli/project/version").strip();
+        // plugins may rewrite classes after the phase compile, and the verdict must be about those that are shipped
         this.command = BuildCommand.of(
                 project,
-                "-B -q compile dev.earshot:earshot-maven-plugin:" + version + ":class-path",
+                "-B -q process-classes dev.earshot:earshot-maven-plugin:" + version + ":class-path",
                 "-q -I .earshot/target/" + GRADLE_SCRIPT + " earshotClassPath");
     }
 
