@@ -87,3 +87,21 @@ jobs:
     container: *container
     timeout-minutes: 120
     steps: *steps
+
+  # The quick tests, and a proof through the launcher, on Apple silicon. This job has not run yet.
+  macos:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: macos-15
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: env -u CI mvn -B verify
+      - run: ./earshot verify LastVoting
