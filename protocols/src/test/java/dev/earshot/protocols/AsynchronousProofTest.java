@@ -2,7 +2,6 @@ package dev.earshot.protocols;
 
 import dev.earshot.protocols.sequence.OneStep;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,11 +24,6 @@ class AsynchronousProofTest {
     static List<Entry> usual() {
         List<Entry> heavy = Golden.isUpdated() ? List.of() : fastPaths();
         return entries().stream().filter(entry -> !heavy.contains(entry)).toList();
-    }
-
-    @AfterAll
-    static void cvc5_has_confirmed_nearly_all_proofs() {
-        CatalogProofs.assertNearlyAllConfirmed();
     }
 
     @Tag("catalogue")

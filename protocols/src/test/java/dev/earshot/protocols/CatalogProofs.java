@@ -11,7 +11,6 @@ import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Verification;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -35,8 +34,6 @@ final class CatalogProofs {
             "round Gossip",
             "MultiLastVoting",
             "round Collect");
-
-    private static final List<SecondOpinion> OPINIONS = new ArrayList<>();
 
     private CatalogProofs() {}
 
@@ -75,10 +72,10 @@ final class CatalogProofs {
         }
     }
 
-    /** The kernel derives every clause, and every proof whose instances are known is confirmed. */
+    /** The kernel derives every clause, and cvc5 finds every script unsatisfiable. They are those of the evidence. */
     private static void assertDerived(SecondOpinion opinion) {
         assertThat(opinion.opinions())
-                .filteredOn(it -> it.isDoubted() && it.quantified() == 0)
+                .filteredOn(SecondOpinion.Opinion::isDoubted)
                 .isEmpty();
         assertThat(opinion.notDerived()).as("clauses that are not derived").isZero();
         assertThat(opinion.derived()).as("derived clauses").isPositive().isGreaterThanOrEqualTo(opinion.scripts());
@@ -86,19 +83,6 @@ final class CatalogProofs {
                 .as("contradicted proofs")
                 .isZero();
         assertThat(opinion.asked()).as("proofs that cvc5 was asked about").isPositive();
-        OPINIONS.add(opinion);
-    }
-
-    /** cvc5 has confirmed 95 % of the proofs that it was asked about since the last call. */
-    static void assertNearlyAllConfirmed() {
-        int asked = OPINIONS.stream().mapToInt(SecondOpinion::asked).sum();
-        int confirmed = OPINIONS.stream()
-                .mapToInt(it -> it.count(SecondOpinion.Outcome.CONFIRMED))
-                .sum();
-        OPINIONS.clear();
-        assertThat(100 * confirmed)
-                .as("%d of %d proofs are confirmed", confirmed, asked)
-                .isGreaterThanOrEqualTo(95 * asked);
     }
 
     private static Options options(int seed) {

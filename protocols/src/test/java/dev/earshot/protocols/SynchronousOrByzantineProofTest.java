@@ -3,7 +3,6 @@ package dev.earshot.protocols;
 import dev.earshot.specs.Spec;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,11 +18,6 @@ class SynchronousOrByzantineProofTest {
         return CatalogProofs.entries().stream()
                 .filter(SynchronousOrByzantineProofTest::covers)
                 .toList();
-    }
-
-    @AfterAll
-    static void cvc5_has_confirmed_nearly_all_proofs() {
-        CatalogProofs.assertNearlyAllConfirmed();
     }
 
     @Tag("catalogue")
