@@ -1,6 +1,6 @@
 ------------------------------- MODULE BenOr -------------------------------
 \* Bounded: BenOr.cfg checks N = 3, for any number of rounds.
-\* Not exported: overflow of integers, enough(), results that are told, and
+\* Not exported: overflow of integers, enough(), forwarded decisions, and
 \* that the assumptions and good rounds can be met.
 EXTENDS HeardOf
 VARIABLES

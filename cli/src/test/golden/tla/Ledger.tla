@@ -1,7 +1,7 @@
 ------------------------------- MODULE Ledger -------------------------------
 \* Bounded: Ledger.cfg checks N = 3, Values = {0, 1}, Phases = 2. It says
 \* nothing of later phases.
-\* Not exported: overflow of integers, enough(), results that are told, and
+\* Not exported: overflow of integers, enough(), forwarded decisions, and
 \* that the assumptions and good rounds can be met.
 EXTENDS HeardOf
 CONSTANTS Values, Phases

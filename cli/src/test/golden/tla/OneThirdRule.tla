@@ -1,7 +1,7 @@
 ---------------------------- MODULE OneThirdRule ----------------------------
 \* Bounded: OneThirdRule.cfg checks N = 3, Values = {0, 1}, for any number of
 \* rounds.
-\* Not exported: overflow of integers, enough(), results that are told, and
+\* Not exported: overflow of integers, enough(), forwarded decisions, and
 \* that the assumptions and good rounds can be met.
 EXTENDS HeardOf
 CONSTANTS Values

@@ -1,7 +1,7 @@
 ----------------------------- MODULE PhaseKing -----------------------------
 \* Bounded: PhaseKing.cfg checks N = 5, f = 1, Phases = 2. It says nothing of
 \* later phases.
-\* Not exported: overflow of integers, enough(), results that are told, and
+\* Not exported: overflow of integers, enough(), forwarded decisions, and
 \* that the assumptions and good rounds can be met.
 EXTENDS HeardOf
 CONSTANTS f, Phases

@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
             "  0  all checked claims hold",
             "  1  a claim is refuted by an executed run",
             "  2  undecided, or the budget is used up",
-            "  3  bad input: an option, name, file or protocol",
+            "  3  bad input: an option, name, file or algorithm",
             "  4  internal error",
             "",
             "The manual is in share/doc/earshot of the installation, by default under ~/.local.",

@@ -17,9 +17,9 @@ import java.util.Map;
 @picocli.CommandLine.Command(
         name = "list",
         description = {
-            "List the protocols that come with Earshot.",
+            "List the algorithms that come with Earshot.",
             "",
-            "A timeout that is too short slows a safe-always protocol, does not affect a waiting"
+            "A timeout that is too short slows a safe-always algorithm, does not affect a waiting"
                     + " one, and can make a synchronous one decide wrongly."
         })
 final class ListCommand extends Question {
@@ -28,7 +28,7 @@ final class ListCommand extends Question {
         List<List<String>> rows = new ArrayList<>();
         List<List<String>> parameters = new ArrayList<>();
         List<Object> data = new ArrayList<>();
-        rows.add(List.of("PROTOCOL", "CLASS", "ASSUMES", "WHAT IT IS"));
+        rows.add(List.of("ALGORITHM", "CLASS", "ASSUMES", "WHAT IT IS"));
         for (Entry entry : Catalog.entries()) {
             String assumed = entry.assumptions().isEmpty() ? "-" : String.join(", ", entry.assumptions());
             rows.add(List.of(entry.name(), synchrony(entry), assumed, entry.description()));

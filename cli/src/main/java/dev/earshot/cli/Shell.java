@@ -93,7 +93,7 @@ public final class Shell {
             return ClassPath.culprit(thrown)
                     .map(code -> refuse(
                             console,
-                            "the protocol's code threw " + thrown.getClass().getName()
+                            "the algorithm's code threw " + thrown.getClass().getName()
                                     + (message == null ? "" : ": " + message) + " at " + ProtocolException.place(code)
                                     + (thrown == e ? "" : ", in a static initialiser")
                                     + "; it must not throw"))

@@ -50,7 +50,7 @@ final class UnknownOption {
                                 && key != Key.PROTOCOL
                                 && key != Key.SYNCHRONY
                                 && command.findOption("--" + word) == null))
-                .map(key -> word + " is a key of experiments, as in earshot experiment FILE --set " + word + "=VALUE");
+                .map(key -> word + " is a key of studies, as in earshot experiment FILE --set " + word + "=VALUE");
     }
 
     /** A clause that names the commands with this option; empty if there are none. */

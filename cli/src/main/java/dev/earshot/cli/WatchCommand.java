@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "watch",
         description = {
-            "Verify each PROTOCOL, and again whenever its sources or class files have changed, until Ctrl-C.",
+            "Verify each ALGORITHM, and again whenever its sources or class files have changed, until Ctrl-C.",
             "Proofs that a change does not affect are reused, and the last lemmas and good rounds are tried first. A .java file is compiled when it is saved; compile classes with your editor or build."
         })
 final class WatchCommand implements Command {
-    @Parameters(arity = "1..*", paramLabel = "PROTOCOL", description = "Your .java files or classes.")
+    @Parameters(arity = "1..*", paramLabel = "ALGORITHM", description = "Your .java files or classes.")
     List<String> names;
 
     @Mixin

@@ -183,7 +183,7 @@ class AnsweredStudiesTest {
         assertThat(ran.out())
                 .contains(
                         "  undecided: the run ended by 20.000 ms, too early for 'crash: p0@1s'; a run must last longer"
-                                + " than 1s, so name an earlier time, or give an experiment such a duration\n");
+                                + " than 1s, so name an earlier time, or give a study such a duration\n");
         assertExit(2, ran);
         assertExit(2, Ran.in(folder, "merge", "s"));
         assertExit(0, simulate("--crash p0@10ms"));

@@ -189,7 +189,7 @@ class BadInputTest {
                 "Vote.java");
         refused("unexpected argument 'more'; see earshot list --help", "list", "more");
         refused("missing required option: '--n=N'; see earshot sample --help", "sample", "LastVoting");
-        refused("missing required parameter: 'PROTOCOL'; see earshot sample --help", "sample", "--n", "3");
+        refused("missing required parameter: 'ALGORITHM'; see earshot sample --help", "sample", "--n", "3");
         refused(
                 "missing required parameter for option '--n' (N); see earshot sample --help",
                 "sample",
@@ -275,10 +275,10 @@ class BadInputTest {
 
         assertThat(Ran.in(folder, "verify", "MajorityVot", "--classpath", "classes")
                         .err())
-                .startsWith("error: unknown protocol 'MajorityVot'; did you mean MajorityVote? ");
+                .startsWith("error: unknown algorithm 'MajorityVot'; did you mean MajorityVote? ");
         assertThat(Ran.in(folder, "verify", "tutorial.MajorityVot", "--classpath", "classes")
                         .err())
-                .startsWith("error: unknown protocol 'tutorial.MajorityVot'; did you mean tutorial.MajorityVote? ");
+                .startsWith("error: unknown algorithm 'tutorial.MajorityVot'; did you mean tutorial.MajorityVote? ");
 
         Tutorial.compiled(folder, "LeaderVote");
         assertThat(Ran.in(folder, "verify", "LeaderLose", "--classpath", "classes")
@@ -289,15 +289,15 @@ class BadInputTest {
     @Test
     void a_protocol_that_is_unknown() {
         refused(
-                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
+                "unknown algorithm 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
                         + " ShortLastVoting? See earshot list, or name a .java file, or a class on --classpath",
                 "sample",
                 "LastVotin",
                 "--n",
                 "3");
         refused(
-                "unknown protocol 'dev.you.Rule'; there is no such class on --classpath . either; give its full name, as in"
-                        + " dev.you.Algorithm",
+                "unknown algorithm 'dev.you.Rule'; there is no such class on --classpath . either; give its full name,"
+                        + " as in dev.you.Algorithm",
                 "sample",
                 "dev.you.Rule",
                 "--n",
@@ -342,8 +342,8 @@ class BadInputTest {
                 """);
 
         refused(
-                "the protocol's code threw java.lang.NumberFormatException: For input string: \"two\" at Angry.java:4, in a"
-                        + " static initialiser; it must not throw",
+                "the algorithm's code threw java.lang.NumberFormatException: For input string: \"two\" at"
+                        + " Angry.java:4, in a static initialiser; it must not throw",
                 "verify",
                 "Angry",
                 "--classpath",
@@ -358,7 +358,7 @@ class BadInputTest {
     void a_class_that_is_no_protocol_or_cannot_be_loaded() throws IOException {
         Path classes = Javac.compiled(folder, "Rule", "public class Rule {}");
         refused(
-                "Rule is not a protocol; expected a concrete subclass of dev.earshot.specs.RoundProcess",
+                "Rule is not an algorithm; expected a concrete subclass of dev.earshot.specs.RoundProcess",
                 "sample",
                 "Rule",
                 "--n",
@@ -405,7 +405,7 @@ class BadInputTest {
                 "Paxos",
                 "--n=3");
         refused(
-                "unknown option --load; load is a key of experiments, as in earshot experiment FILE --set load=VALUE",
+                "unknown option --load; load is a key of studies, as in earshot experiment FILE --set load=VALUE",
                 "simulate",
                 "Paxos",
                 "--n",
@@ -413,7 +413,7 @@ class BadInputTest {
                 "--load",
                 "5");
         refused(
-                "unknown option --loss; loss is a key of experiments, as in earshot experiment FILE --set loss=VALUE",
+                "unknown option --loss; loss is a key of studies, as in earshot experiment FILE --set loss=VALUE",
                 "experiment",
                 "--loss",
                 "0.1");

@@ -87,13 +87,13 @@ class ChangingLiarsTest {
     @Test
     void each_assumption_that_lets_the_liars_change_names_one_that_fixes_them() {
         assertThat(note(assuming(ValueFaults.atMostLiars(p -> 2)), 2, 0, 1))
-                .isEqualTo("  note: p0, p1 and p2 lie in this run, and f = 2: at-most-liars(f) lets the liars change"
-                        + " between rounds; for fixed liars assume onlyFirstLie(f)\n");
+                .isEqualTo("  note: p0, p1 and p2 lie in this run, and f = 2: at-most-liars(f) lets the Byzantine"
+                        + " processes change between rounds; for a fixed set of them assume onlyFirstLie(f)\n");
         assertThat(note(assuming(ValueFaults.atMostAltered(p -> 1)), 0, 1))
-                .endsWith("alpha = 1: at-most-altered(alpha) lets the liars change between rounds; for fixed liars"
-                        + " assume onlyFirstLie(alpha)\n");
+                .endsWith("alpha = 1: at-most-altered(alpha) lets the Byzantine processes change between rounds; for a"
+                        + " fixed set of them assume onlyFirstLie(alpha)\n");
         assertThat(note(assuming(ValueFaults.safeKernelOfAllBut(p -> 1)), 0, 1))
-                .endsWith("for fixed liars assume synchronousByzantine(f)\n");
+                .endsWith("for a fixed set of them assume synchronousByzantine(f)\n");
     }
 
     @Test
@@ -118,8 +118,8 @@ class ChangingLiarsTest {
 
         assertThat(ran.out())
                 .containsPattern("  p[01] lies in round \\d; p[01] lies in round \\d\n")
-                .containsOnlyOnce("  note: p0 and p1 lie in this run, and f = 1: at-most-liars(f) lets the liars change"
-                        + " between rounds; for fixed liars assume onlyFirstLie(f)\n");
+                .containsOnlyOnce("  note: p0 and p1 lie in this run, and f = 1: at-most-liars(f) lets the Byzantine"
+                        + " processes change between rounds; for a fixed set of them assume onlyFirstLie(f)\n");
         assertThat(ran.exit()).isEqualTo(1);
     }
 }

@@ -101,7 +101,7 @@ class CommandLineTest {
         JsonNode json = new ObjectMapper()
                 .readTree(Ran.in(folder, "list", "--format=json").out());
 
-        assertThat(lines.get(0)).matches("PROTOCOL +CLASS +ASSUMES +WHAT IT IS");
+        assertThat(lines.get(0)).matches("ALGORITHM +CLASS +ASSUMES +WHAT IT IS");
         for (int i = 0; i < Catalog.entries().size(); i++) {
             Entry entry = Catalog.entries().get(i);
             assertThat(lines.get(i + 1)).startsWith(entry.name() + " ").endsWith("  " + entry.description());

@@ -120,7 +120,7 @@ class DeploymentTest {
                 .isNotEmpty()
                 .isEqualTo(before);
         assertThat(earshot("propose group.conf --instances 2 --from 1").out())
-                .contains("p1 told no result in 2 instances");
+                .contains("p1 reported no result in 2 instances");
         assertThat(earshot("status group.conf").exit()).isEqualTo(2);
         again.toHandle().destroy();
         awaitLine(again, "p0 has left");

@@ -203,7 +203,7 @@ class EvidenceTest {
         Ran ran = Ran.onToy(folder, "verify", "OneThirdRule", "BenOr", "--evidence", "e");
 
         assertThat(ran.exit()).isEqualTo(3);
-        assertThat(ran.err()).contains("--evidence is of one verification; name one protocol, without --stability");
+        assertThat(ran.err()).contains("--evidence is of one verification; name one algorithm, without --stability");
         assertThat(folder.resolve("e")).doesNotExist();
     }
 }

@@ -303,7 +303,7 @@ class ExperimentTest {
                         line -> line.startsWith("error: --set: n: expected a whole number of at least 1, but got '0'"))
                 .anyMatch(line -> line.startsWith("error: --set: unknown key 'colour'; "));
         assertThat(Ran.in(folder, "experiment").err())
-                .isEqualTo("error: no experiment is given; name a file, or give settings such as --set"
+                .isEqualTo("error: no study is given; name a file, or give settings such as --set"
                         + " protocol=LastVoting; see earshot experiment --help\n");
         assertThat(Ran.in(folder, "experiment", "none.yaml").err()).startsWith("error: none.yaml cannot be read");
         assertThat(Ran.in(folder, quick("--set", "n")).err())

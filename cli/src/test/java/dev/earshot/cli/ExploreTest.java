@@ -236,7 +236,7 @@ class ExploreTest {
         assertThat(earshot("explore", "OneThirdRule", "--n", "31").err())
                 .startsWith("error: n = 31; exploration takes 1 to 30 processes");
         assertThat(earshot("explore", "--n", "3").err())
-                .isEqualTo("error: no protocol is given; name one that earshot list prints, or say --all\n");
+                .isEqualTo("error: no algorithm is given; name one that earshot list prints, or say --all\n");
         assertThat(earshot("explore", "OneThirdRule", "--n", "31").exit()).isEqualTo(3);
     }
 
@@ -245,9 +245,9 @@ class ExploreTest {
         Ran ran = earshot("explore", "OneThirdRule", "UniformVoting", "--n", "2", "--budget", "time=0ms");
 
         assertThat(ran.out()).isEqualTo("""
-            NOT EXPLORED  OneThirdRule: the time budget was already used up; raise it, or explore this protocol alone
+            NOT EXPLORED  OneThirdRule: the time budget was already used up; raise it, or explore this algorithm alone
 
-            NOT EXPLORED  UniformVoting: the time budget was already used up; raise it, or explore this protocol alone
+            NOT EXPLORED  UniformVoting: the time budget was already used up; raise it, or explore this algorithm alone
 
             RESULT protocols=0
             """);

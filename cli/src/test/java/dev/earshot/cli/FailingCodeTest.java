@@ -141,7 +141,7 @@ class FailingCodeTest {
 
                     assertThat(ran.err().replaceAll("Failing.java:(6|11)\\b", "LOOP"))
                             .as(place)
-                            .isEqualTo("error: the protocol's code has not returned for 1 s, at LOOP;"
+                            .isEqualTo("error: the algorithm's code has not returned for 1 s, at LOOP;"
                                     + " check for an endless loop or wait, or raise the limit with the JVM option"
                                     + " -Dearshot.call.seconds=SECONDS\n");
                     assertThat(ran.exit()).isEqualTo(3);

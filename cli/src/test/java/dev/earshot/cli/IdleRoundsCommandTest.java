@@ -88,6 +88,7 @@ class IdleRoundsCommandTest {
         assertThat(notes(Ran.onToy(folder, "verify", "Dictator.java"))).isEmpty();
         assertThat(notes(study("default"))).isEmpty();
         assertThat(notes(study("plain")))
-                .containsExactly("note: in Dictator, " + WAITS + "override enough(), or switch the rule silence on");
+                .containsExactly("note: in Dictator, " + WAITS + "override enough(), or switch on null messages with"
+                        + " the rule silence");
     }
 }

@@ -120,7 +120,7 @@ class LogExperimentTest {
                 .isGreaterThan(cells.get("SlotPaxos p50_ms"));
         assertThat(hasty.out())
                 .matches("REFUTED: with Hasty and seed \\d+, members apply different batches in slot \\d+;"
-                        + " verify the protocol to see why\n");
+                        + " verify the algorithm to see why\n");
         assertThat(hasty.exit()).isEqualTo(1);
     }
 

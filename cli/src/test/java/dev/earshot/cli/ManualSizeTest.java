@@ -43,7 +43,9 @@ class ManualSizeTest {
                 .filter(page -> page.startsWith(DOCS))
                 .collect(groupingBy(ManualSizeTest::folder, summingLong(ManualSizeTest::words)));
 
-        assertThat(words).as("the folders with pages, each of which needs a cap").containsOnlyKeys(CAPS.keySet());
+        assertThat(words)
+                .as("the folders with pages, each of which needs a cap")
+                .containsOnlyKeys(CAPS.keySet());
         assertSoftly(softly -> words.forEach((folder, count) -> softly.assertThat(count)
                 .as("the words in the folder %s. %s", folder, RULE)
                 .isLessThanOrEqualTo(CAPS.get(folder))));

@@ -114,8 +114,9 @@ class MergeRefusalTest {
 
         assertThat(refusal("merge o twin.shard"))
                 .isEqualTo(
-                        "'" + SECOND + "' and 'twin.shard' are both shard 1/2, with different results;"
-                                + " name only one, and unless the runs were in real time, check that the protocol is deterministic");
+                        "'" + SECOND + "' and 'twin.shard' are both shard 1/2, with different results; name only one,"
+                                + " and unless the runs were in real time, check that the algorithm is"
+                                + " deterministic");
     }
 
     @Test
@@ -174,7 +175,7 @@ class MergeRefusalTest {
 
     @Test
     void a_run_that_comes_out_differently_in_the_merge_gives_no_verdict() throws IOException {
-        String consequence = ", so the protocol is not deterministic; run the study without --shard";
+        String consequence = ", so the algorithm is not deterministic; run the study without --shard";
 
         rewrite(folder.resolve(SECOND), text -> text.replaceFirst("(?m)^runs\t.*", "failing\t2"));
         assertThat(refusal("merge o")).isEqualTo("run 2 failed in '" + SECOND + "', and does not here" + consequence);
@@ -217,7 +218,6 @@ class MergeRefusalTest {
         assertThat(folder.resolve("p/runs.csv")).hasContent(runs);
 
         rewrite(file, text -> text.replaceFirst("(?m)^run\t0\t1\t.*\n", ""));
-        assertThat(refusal("merge p"))
-                .isEqualTo("the shards lack runs of the experiment; remove them, and run them again");
+        assertThat(refusal("merge p")).isEqualTo("the shards lack runs of the study; remove them, and run them again");
     }
 }

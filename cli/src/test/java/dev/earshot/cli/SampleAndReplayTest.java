@@ -238,7 +238,7 @@ class SampleAndReplayTest {
                 folder, "MajorityVote", "Consensus.claim", "int zero = 1 / (spec.claims().size()); $0");
         Ran specified = earshot("sample", "tutorial.MajorityVote", "--n", "3", "--classpath", claims);
         assertThat(specified.both())
-                .isEqualTo("error: the protocol's code threw java.lang.ArithmeticException: / by zero at"
+                .isEqualTo("error: the algorithm's code threw java.lang.ArithmeticException: / by zero at"
                         + " MajorityVote.java:52; it must not throw\n");
         assertThat(specified.exit()).isEqualTo(3);
     }

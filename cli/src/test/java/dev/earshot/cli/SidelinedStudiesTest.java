@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A study says who was sidelined, and keeps that in its files. */
 class SidelinedStudiesTest {
-    private static final String P0 = "sidelined: p0, in [1-9][0-9]* of the instances";
+    private static final String P0 = "stragglers excluded: p0, in [1-9][0-9]* of the instances";
 
     /** These files are of version 5 of shards and version 6 of the columns. They are never edited. */
     private static final Path FROZEN = Repository.root().resolve("cli/src/test/golden/shard-5");
@@ -32,7 +32,7 @@ class SidelinedStudiesTest {
         return ran.out()
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.startsWith("sidelined:"))
+                .filter(line -> line.startsWith("stragglers excluded:"))
                 .toList();
     }
 
@@ -42,7 +42,7 @@ class SidelinedStudiesTest {
 
         JsonNode sidelined = distant().cells().requiredAt("/0/origins/sidelined");
         int instances = sidelined.get("instances").asInt();
-        String line = "sidelined: p0, in " + instances + " of the instances";
+        String line = "stragglers excluded: p0, in " + instances + " of the instances";
         assertThat(instances).isPositive();
         assertThat(sidelined.get("processes")).hasToString("[\"p0\"]");
         assertThat(lines(ran)).containsExactly(line);
@@ -59,8 +59,8 @@ class SidelinedStudiesTest {
     void without_the_rule_it_says_nothing() throws IOException {
         Study study = distant().with("rules=0.8");
 
-        assertThat(study.run("--out", "e").out()).contains("RESULT ").doesNotContain("sidelined");
-        assertThat(folder.resolve("e/report.html")).content().doesNotContain("sidelined");
+        assertThat(study.run("--out", "e").out()).contains("RESULT ").doesNotContain("sidelined", "straggler");
+        assertThat(folder.resolve("e/report.html")).content().doesNotContain("sidelined", "straggler");
         assertThat(Files.readAllLines(folder.resolve("e/runs.csv")).get(1))
                 .containsPattern(",0,,[0-9]*,[0-9]+,[0-9]+,m1 ");
         assertThat(study.cells().at("/0/origins/sidelined")).hasToString("{\"instances\":0,\"processes\":[]}");
@@ -141,7 +141,7 @@ class SidelinedStudiesTest {
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
         String summary = Files.readString(folder.resolve("e/summary.json"));
 
-        assertThat(merged.out()).contains("RESULT ").doesNotContain("sidelined", "unknown");
+        assertThat(merged.out()).contains("RESULT ").doesNotContain("sidelined", "straggler", "unknown");
         assertThat(summary).containsPattern("\"sidelined\"\\s*:\\s*\\{\\s*\"instances\"\\s*:\\s*0,");
     }
 
@@ -149,7 +149,7 @@ class SidelinedStudiesTest {
     void a_frozen_shard_of_an_experiment_keeps_its_sidelined_member() {
         Ran merged = Ran.in(folder, "merge", FROZEN.resolve("experiment").toString(), "--out", "e");
 
-        assertThat(lines(merged)).containsExactly("sidelined: p0, in 119 of the instances");
+        assertThat(lines(merged)).containsExactly("stragglers excluded: p0, in 119 of the instances");
         assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(FROZEN.resolve("experiment/runs.csv"));
     }
 
@@ -157,6 +157,6 @@ class SidelinedStudiesTest {
     void a_frozen_shard_of_simulated_runs_keeps_its_counts() {
         Ran merged = Ran.in(folder, "merge", FROZEN.resolve("simulate").toString(), "--out", "e");
 
-        assertThat(merged.out()).endsWith(" overridden=3\n").doesNotContain("sidelined");
+        assertThat(merged.out()).endsWith(" overridden=3\n").doesNotContain("sidelined", "straggler");
     }
 }

@@ -227,10 +227,10 @@ class SourceFilesTest {
         write("Large.java", " ".repeat((4 << 20) + 1));
 
         assertRefused(
-                "'Start.java' has no protocol; name a file with a concrete subclass of RoundProcess",
+                "'Start.java' has no algorithm; name a file with a concrete subclass of RoundProcess",
                 sample(folder, "Start.java"));
         assertRefused(
-                "'Both.java' has 2 protocols: own.Other, own.Still; name one, as in own.Other --classpath Both.java",
+                "'Both.java' has 2 algorithms: own.Other, own.Still; name one, as in own.Other --classpath Both.java",
                 sample(folder, "Both.java"));
         assertExit(0, sample(folder, "own.Other", "--classpath", "Both.java"));
         assertRefused("there is no compiled class 'Both'; name its source instead: Both.java", sample(folder, "Both"));

@@ -32,8 +32,8 @@ class ToldResultsTest {
     private static final String SIMULATE = "simulate " + FIRST + " --n 4";
     private static final String STUDY =
             "experiment --set experiment=e --set n=4 --set repetitions=2 --out e --set protocol=" + FIRST;
-    private static final String ONLY_TOLD = "p1, p2 and p3 never computed a result themselves, and were only told; they"
-            + " may have lagged behind, or the algorithm may not let them decide";
+    private static final String ONLY_TOLD = "p1, p2 and p3 never computed a result themselves, and only took forwarded"
+            + " decisions; they may have lagged behind, or the algorithm may not let them decide";
     private static final Path RELEASE = Repository.root().resolve("cli/src/test/resources/releases/0.6.0");
     private static final Path FROZEN = Repository.root().resolve("cli/src/test/golden/shard-3");
 
@@ -80,7 +80,8 @@ class ToldResultsTest {
     }
 
     private static String lines(int told, int results) {
-        return "  told: " + told + " of " + results + " results came from another process\n  note: " + ONLY_TOLD + "\n";
+        return "  forwarded: " + told + " of " + results + " results came from another process\n  note: " + ONLY_TOLD
+                + "\n";
     }
 
     private static JsonNode json(Ran ran) throws IOException {
@@ -111,14 +112,15 @@ class ToldResultsTest {
 
     @Test
     void runs_in_which_all_compute_their_results_say_nothing_of_telling() throws IOException {
-        assertThat(ran(folder, "simulate OneThirdRule --n 4 --runs 3").out()).doesNotContain("told", "uncounted");
+        assertThat(ran(folder, "simulate OneThirdRule --n 4 --runs 3").out())
+                .doesNotContain("told", "forwarded", "uncounted");
     }
 
     @Test
     void a_process_that_computed_a_result_in_some_run_is_not_named() throws IOException {
         assertThat(ran(folder, "simulate OneThirdRule --n 4 --runs 20 --loss 0.6")
                         .out())
-                .contains(" of 80 results came from another process\n", ", not counting told results\n")
+                .contains(" of 80 results came from another process\n", ", not counting forwarded decisions\n")
                 .doesNotContain("never computed");
     }
 
@@ -126,7 +128,7 @@ class ToldResultsTest {
     void the_results_of_an_undecided_run_count_too() throws IOException {
         assertThat(Ran.in(folder, "simulate", FIRST, "--n", "4", "--partition", "p0 p1 p2|p3", "--limit", "5s")
                         .out())
-                .contains("  told: 2 of 3 results came from another process\n  note: p1 and p2 never computed")
+                .contains("  forwarded: 2 of 3 results came from another process\n  note: p1 and p2 never computed")
                 .contains(" decided=0 undecided=1 ");
     }
 
@@ -137,8 +139,8 @@ class ToldResultsTest {
         assertThat(ran.out())
                 .contains(
                         lines(15, 20)
-                                + "  note: without telling, p1, p2 and p3 would have no result even after 100 phases of"
-                                + " perfect rounds, with the inputs of the worst schedule\n  worst: ",
+                                + "  note: without forwarded decisions, p1, p2 and p3 would have no result even after"
+                                + " 100 phases of perfect rounds, with the inputs of the worst schedule\n  worst: ",
                         "RESULT worst=decided schedules=5 ")
                 .endsWith(" told=15 fell_back=1 overridden=1\n");
         assertThat(ran.exit()).isZero();
@@ -148,8 +150,8 @@ class ToldResultsTest {
     @Test
     void a_search_does_not_blame_an_algorithm_that_lets_all_decide() throws IOException {
         assertThat(ran(folder, "simulate OneThirdRule --n 4 --worst --runs 30").out())
-                .containsPattern(
-                        "stable\n  fallback: .*\n  told: [0-9]+ of [0-9]+ results came from another process\n  worst: ");
+                .containsPattern("stable\n  fallback: .*\n  forwarded: [0-9]+ of [0-9]+ results came from another"
+                        + " process\n  worst: ");
     }
 
     @Tag("medium")
@@ -181,13 +183,13 @@ class ToldResultsTest {
         Ran ran = ran(folder, STUDY + ",OneThirdRule --set rules=default --set warm-up=none");
 
         assertThat(ran.out())
-                .contains("  results told\n", "  6 of 8\n", "  0 of 8\n")
-                .contains("  told: 6 of 16 results came from another process\n  " + note + "\n")
+                .contains("  forwarded\n", "  6 of 8\n", "  0 of 8\n")
+                .contains("  forwarded: 6 of 16 results came from another process\n  " + note + "\n")
                 .endsWith(" decided=4 undecided=0 refuted=0 told=6\n");
         assertThat(ran.exit()).isZero();
         assertThat(folder.resolve("e/report.html"))
                 .content()
-                .contains("told: 6 of 16 results", note, ">6 of 8</td>", ">0 of 8</td>");
+                .contains("forwarded: 6 of 16 results", note, ">6 of 8</td>", ">0 of 8</td>");
         assertThat(ran(folder, STUDY + ",OneThirdRule --set rules=default --set warm-up=none")
                         .out())
                 .isEqualTo(ran.out());
@@ -214,8 +216,8 @@ class ToldResultsTest {
 
         Ran merged = Ran.in(folder, "merge", study.resolve("shards").toString(), "--out", "e");
 
-        assertThat(merged.out()).contains("  told: unknown, since ", " uncounted=");
-        assertThat(folder.resolve("e/report.html")).content().contains("told: unknown", ">unknown</td>");
+        assertThat(merged.out()).contains("  forwarded: unknown, since ", " uncounted=");
+        assertThat(folder.resolve("e/report.html")).content().contains("forwarded: unknown", ">unknown</td>");
     }
 
     /** These files are of version 3 of shards and version 4 of the columns. They are never edited. */
@@ -226,9 +228,9 @@ class ToldResultsTest {
         Ran merged = Ran.in(folder, "merge", FROZEN.resolve(command).toString(), "--out", "e");
 
         assertThat(merged.out())
-                .contains("  told: 3 of 12 results came from another process\n  note: p3 never computed a result"
-                        + " itself, and was only told; it may have lagged behind, or the algorithm may not let it"
-                        + " decide\n")
+                .contains("  forwarded: 3 of 12 results came from another process\n  note: p3 never computed a result"
+                        + " itself, and only took forwarded decisions; it may have lagged behind, or the algorithm may"
+                        + " not let it decide\n")
                 .endsWith(" fell_back=3 told=3\n");
         if (command.equals("experiment")) {
             assertThat(folder.resolve("e/runs.csv")).hasSameTextualContentAs(FROZEN.resolve("experiment/runs.csv"));
@@ -257,7 +259,7 @@ class ToldResultsTest {
     @Test
     void a_run_with_a_jvm_for_each_process_counts_them() throws IOException {
         assertThat(ran(folder, "run " + FIRST + " --n 2 --processes --limit 5m").out())
-                .contains("  told: 1 of 2 results came from another process\n  note: p1 never computed a result")
+                .contains("  forwarded: 1 of 2 results came from another process\n  note: p1 never computed a result")
                 .endsWith(" told=1\n");
     }
 
@@ -273,10 +275,11 @@ class ToldResultsTest {
                             it -> assertThat(it.toCompletableFuture().join()).isEqualTo(1));
 
             assertThat(ran(folder, propose).both())
-                    .contains("  told: 1 of 2 results came from another process\n  note: p1 never computed a result")
+                    .contains("  forwarded: 1 of 2 results came from another process\n  note: p1 never"
+                            + " computed a result")
                     .endsWith(" told=1\n");
             assertThat(ran(folder, propose).both())
-                    .contains("  told: unknown for 2 results that members remembered from before\n")
+                    .contains("  forwarded: unknown for 2 results that members remembered from before\n")
                     .doesNotContain("never computed", "told=");
         }
     }

@@ -224,14 +224,14 @@ class VerifyTest {
     void what_is_wrong_with_the_options_is_said_before_anything_is_verified() throws IOException {
         Files.writeString(folder.resolve("taken"), "a file");
 
-        refused("no protocol is given; name one that earshot list prints, or say --all");
+        refused("no algorithm is given; name one that earshot list prints, or say --all");
         refused(
-                "unknown protocol 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
+                "unknown algorithm 'LastVotin'; did you mean LastVoting or MultiLastVoting or"
                         + " ShortLastVoting? See earshot list, or name a .java file, or a class on --classpath",
                 "OneThirdRule",
                 "LastVotin");
         refused(
-                "-P f=1 is for one protocol, but 2 are given; verify the one with parameters on its own",
+                "-P f=1 is for one algorithm, but 2 are given; verify the one with parameters on its own",
                 "FloodMin",
                 "OneThirdRule",
                 "-P",

@@ -108,9 +108,9 @@ class WorkbenchTest {
             assertThat(with(served, 17).at("/view/truths/0/detail").asText()).startsWith("ArithmeticException");
             assertThat(served.post("export", "branch=1&format=itf").get("text").asText())
                     .contains("own.Unruly");
-            stopsInRoundTwo(with(served, 12), "the protocol's code ended the process at Unruly.java:35");
+            stopsInRoundTwo(with(served, 12), "the algorithm's code ended the process at Unruly.java:35");
             stopsInRoundTwo(with(served, 14), "the code ran out of memory at Unruly.java:37");
-            stopsInRoundTwo(with(served, 11), "the protocol's code has not returned for 3 s, at Unruly.java:34");
+            stopsInRoundTwo(with(served, 11), "the algorithm's code has not returned for 3 s, at Unruly.java:34");
 
             Files.writeString(
                     folder.resolve("hangs.itf.json"),
@@ -122,7 +122,7 @@ class WorkbenchTest {
 
             assertThat(mended.has("fault")).isFalse();
             assertThat(mended.at("/view/executed").asInt()).isEqualTo(3);
-            stopsInRoundTwo(served.post("undo", "branch=1&at=2"), "the protocol's code has not returned");
+            stopsInRoundTwo(served.post("undo", "branch=1&at=2"), "the algorithm's code has not returned");
         }
     }
 
@@ -153,7 +153,7 @@ class WorkbenchTest {
             for (int i = 0; i < 9; i++) {
                 stopsInRoundTwo(
                         served.post("edit", "branch=1&at=2&edit=input&process=1&value=" + (100 + i)),
-                        "the protocol's code has not returned for 3 s, at Unruly.java:34");
+                        "the algorithm's code has not returned for 3 s, at Unruly.java:34");
             }
         }
         ProcessHandle.current()
@@ -273,7 +273,7 @@ class WorkbenchTest {
     @Test
     void bad_options_are_refused_before_anything_is_served() throws IOException {
         refused("--port 70000 is not a port; give one from 1 to 65535, or none", "--port", "70000");
-        refused("--n and -P are for a new run; name a PROTOCOL, or leave them out", "run.itf.json", "--n", "3");
+        refused("--n and -P are for a new run; name an ALGORITHM, or leave them out", "run.itf.json", "--n", "3");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             refused(
                     "port " + taken.getLocalPort() + " of 127.0.0.1 cannot be used: ",
@@ -285,7 +285,7 @@ class WorkbenchTest {
     @Test
     @Tag("slow")
     void what_cannot_be_opened_is_refused_before_anything_is_served() {
-        refused("unknown protocol 'LastVotin'; did you mean LastVoting or ", "LastVotin");
+        refused("unknown algorithm 'LastVotin'; did you mean LastVoting or ", "LastVotin");
         refused("'none.itf.json' cannot be read: there is no such file", "none.itf.json");
     }
 

@@ -47,8 +47,8 @@ public record SettingText(String type, List<Argument> arguments, List<String> te
                 .get(0);
         String own = of(setting).origin;
         if (!own.equals(origin)) {
-            throw new BadExperimentException(List.of(
-                    "its classes and files have the hashes " + own + ", and those of the experiment " + origin));
+            throw new BadExperimentException(
+                    List.of("its classes and files have the hashes " + own + ", and those of the study " + origin));
         }
         return setting;
     }

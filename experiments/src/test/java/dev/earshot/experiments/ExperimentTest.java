@@ -157,7 +157,7 @@ class ExperimentTest {
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessageStartingWith("x.yaml:2: this is no YAML: ");
         assertThatThrownBy(() -> Toys.read("hello"))
-                .hasMessage("x.yaml:1: an experiment is lines such as \"protocol: LastVoting\" and \"n: [3, 5]\"");
+                .hasMessage("x.yaml:1: a study is lines such as \"protocol: LastVoting\" and \"n: [3, 5]\"");
         assertThatThrownBy(() -> Toys.read("protocol: {a: b}\nn: []\nn: 3\n? [a]\n: b\n"))
                 .hasMessage("""
                         x.yaml:1: a value of protocol is a word, a number or a text, or a list of such

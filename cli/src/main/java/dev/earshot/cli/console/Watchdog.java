@@ -155,7 +155,7 @@ public final class Watchdog {
                     + " s; end it at a number that stays small, such as a ballot, or raise the limit with the JVM option -D"
                     + PROPERTY + "=SECONDS";
         }
-        return "the protocol's code has not returned for " + seconds + " s, at " + ProtocolException.place(innermost)
+        return "the algorithm's code has not returned for " + seconds + " s, at " + ProtocolException.place(innermost)
                 + "; check for an endless loop or wait, or raise the limit with the JVM option -D" + PROPERTY
                 + "=SECONDS";
     }

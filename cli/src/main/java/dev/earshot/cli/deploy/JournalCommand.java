@@ -44,7 +44,7 @@ public final class JournalCommand extends Question {
 
     @Option(
             names = "--protocol",
-            paramLabel = "PROTOCOL",
+            paramLabel = "ALGORITHM",
             description = "The algorithm's class (default: the one with the name in the journal).")
     @Nullable
     String protocol;

@@ -37,7 +37,7 @@ public final class NodeCommand implements Command {
     @Parameters(
             index = "2",
             arity = "0..1",
-            paramLabel = "PROTOCOL",
+            paramLabel = "ALGORITHM",
             description = "The algorithm (default: that of the file).")
     String protocol;
 

@@ -109,7 +109,7 @@ public final class StatusCommand extends Question {
                 }
                 if (contact.status().get().cannotLearn()) {
                     remarks.append("p" + p + " cannot learn the results from before it lost its journal, since the"
-                            + " algorithm tells none; save them before you replace another disk\n");
+                            + " algorithm forwards no decisions; save them before you replace another disk\n");
                 }
                 long floor = contact.status().get().floor();
                 if (floor > Wire.LAST_INSTANCE - InstanceSet.ROOM) {
@@ -129,8 +129,8 @@ public final class StatusCommand extends Question {
                 .flatMap(it -> it.status().stream())
                 .flatMap(it -> sidelined(it).stream())
                 .distinct()
-                .forEach(late -> remarks.append(late + " is sidelined: it answered late when instances last ran;"
-                        + " if that lasts, check its network, processor and disk\n"));
+                .forEach(late -> remarks.append(late + " is excluded as a straggler: it answered late when instances"
+                        + " last ran; if that lasts, check its network, processor and disk\n"));
         List<String> notes = VersionSkewNotes.of(greetings);
         notes.forEach(note -> remarks.append("note: " + note + "\n"));
         Map<String, Object> all = new LinkedHashMap<>();

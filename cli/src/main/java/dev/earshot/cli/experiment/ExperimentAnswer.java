@@ -100,7 +100,7 @@ record ExperimentAnswer(
                 + (summary.experiment().settings().get(run.setting()).workload().real()
                         ? "a run on Akka of an earlier attempt"
                         : "run " + run.repetition() + " of setting " + run.setting())
-                + ", which is not kept; the same experiment with another --out may show one\n";
+                + ", which is not kept; the same study with another --out may show one\n";
     }
 
     private OverallOutcome ofInstances() {
@@ -202,7 +202,7 @@ record ExperimentAnswer(
         }
         boolean someTold = summary.origins().told() > 0;
         if (someTold) {
-            header.add("results told");
+            header.add("forwarded");
         }
         rows.add(header);
         for (SettingSummary setting : summary.settings()

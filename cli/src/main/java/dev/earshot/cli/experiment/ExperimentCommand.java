@@ -67,7 +67,7 @@ public final class ExperimentCommand extends Question implements Shardable {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The experiment, in YAML; without one, --set says everything.")
+            description = "The study, in YAML; without one, --set says everything.")
     Path file;
 
     @Option(
@@ -80,7 +80,7 @@ public final class ExperimentCommand extends Question implements Shardable {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where results go (default: target/earshot/ and the name of the experiment).")
+            description = "Where results go (default: target/earshot/ and the name of the study).")
     Path folder;
 
     @Option(

@@ -172,7 +172,7 @@ final class RepeatFolder {
             }
             inputs.add(place);
             if (text.protocolNames().contains(entry) && !isSpelledInCopy(Path.of(entry))) {
-                remarks.add("Seeds depend on the path of a protocol, so a copy of " + entry
+                remarks.add("Seeds depend on the path of an algorithm, so a copy of " + entry
                         + " may get other random numbers.");
             } else if (!text.protocolNames().contains(entry) && !sources.contains(entry)) {
                 classPath.add(path(place));

@@ -41,7 +41,7 @@ record StudyText(List<SettingLine> entries, Path folder) {
             }
         } else if (settings.isEmpty()) {
             throw new InputException(
-                    "no experiment is given; name a file, or give settings such as --set protocol=LastVoting;"
+                    "no study is given; name a file, or give settings such as --set protocol=LastVoting;"
                             + " see earshot experiment --help");
         }
         settings.forEach(setting -> entries.add(entry(setting)));

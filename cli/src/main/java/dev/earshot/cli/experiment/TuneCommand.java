@@ -46,7 +46,7 @@ final class TuneCommand extends Question {
     /** Enough to tell 5 % where latencies vary as much as their mean. Most searches stop far sooner. */
     private static final int INSTANCES = 100_000;
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The experiment, in YAML.")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The study, in YAML.")
     @Nullable
     Path file;
 

@@ -14,7 +14,7 @@ final class ExplorationPage {
             each.nothingClaimed().ifPresent(page::paragraph);
         });
         return page.paragraph(
-                        "Every state on this page was reached, and every run executed, by the protocol's own code.")
+                        "Every state on this page was reached, and every run executed, by the algorithm's own code.")
                 .html();
     }
 }

@@ -125,7 +125,7 @@ final class Explorations {
         for (Protocol<?> protocol :
                 isOver() ? protocols.subList(found.size(), protocols.size()) : List.<Protocol<?>>of()) {
             text.append("NOT EXPLORED  " + protocol.name()
-                    + ": the time budget was already used up; raise it, or explore this protocol alone\n\n");
+                    + ": the time budget was already used up; raise it, or explore this algorithm alone\n\n");
         }
         Map<String, Object> summary = new LinkedHashMap<>(figures);
         summary.put("protocols", found.size());

@@ -46,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
 @picocli.CommandLine.Command(
         name = "explore",
         description = {
-            "Model-check each PROTOCOL: execute every run of N processes, and check every claim.",
+            "Model-check each ALGORITHM: execute every run of N processes, and check every claim.",
             "A shortest counterexample is saved for replay."
         })
 public final class ExploreCommand implements Command, ReportingCommand {
@@ -70,7 +70,7 @@ public final class ExploreCommand implements Command, ReportingCommand {
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "PROTOCOL",
+            paramLabel = "ALGORITHM",
             description = "Your .java files or classes, or names from the catalogue.")
     List<String> names = List.of();
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 /** The family of commands for the replicated log. */
 @Command(
         name = "log",
-        description = "Run a key-value store on the replicated log, manage its members, or compare protocols.",
+        description = "Run a key-value store on the replicated log, manage its members, or compare algorithms.",
         subcommands = {
             LocalClusterCommand.class,
             ServeCommand.class,

@@ -145,7 +145,7 @@ public final class ClassPath {
         } else if (runnable.size() == 1) {
             return runnable.get(0);
         } else if (runnable.isEmpty()) {
-            throw new InputException("'" + source + "' has no protocol"
+            throw new InputException("'" + source + "' has no algorithm"
                     + declared.stream()
                             .map(it -> "; " + it.name() + " is none, since " + it.reason())
                             .collect(Collectors.joining())

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Which algorithm, with which parameters. */
 public final class ProtocolOptions {
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin

@@ -55,7 +55,7 @@ public final class Protocols {
         }
         chosen.addAll(names);
         if (chosen.isEmpty()) {
-            throw new InputException("no protocol is given; name one that earshot list prints, or say --all");
+            throw new InputException("no algorithm is given; name one that earshot list prints, or say --all");
         }
         return chosen;
     }
@@ -76,7 +76,7 @@ public final class Protocols {
         path.checkMissing(name);
         return Catalog.find(name)
                 .flatMap(entry -> path.find(entry.type().getName()))
-                .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
+                .orElseThrow(() -> new InputException("unknown algorithm '" + name + "'"
                         + Nearest.question(
                                 name,
                                 candidates(name, path),

@@ -37,7 +37,7 @@ public final class NewCommand implements Command {
 
     @Option(
             names = "--from",
-            paramLabel = "PROTOCOL",
+            paramLabel = "ALGORITHM",
             description =
                     "Start from a copy of this algorithm of the catalogue (default: the tutorial's TwoThirdsVote).")
     String from;

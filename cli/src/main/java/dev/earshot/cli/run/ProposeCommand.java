@@ -49,7 +49,7 @@ public final class ProposeCommand extends Question {
     @Parameters(
             index = "1",
             arity = "0..1",
-            paramLabel = "PROTOCOL",
+            paramLabel = "ALGORITHM",
             description = "The algorithm (default: that of the file).")
     String protocol;
 
@@ -227,9 +227,9 @@ public final class ProposeCommand extends Question {
         String summary() {
             return (compared.get() == 0
                             ? "it compared no results"
-                            : "several members told the same result in " + Words.count(compared.get(), "instance"))
+                            : "several members reported the same result in " + Words.count(compared.get(), "instance"))
                     + silent.entrySet().stream()
-                            .map(it -> "; p" + it.getKey() + " told no result in "
+                            .map(it -> "; p" + it.getKey() + " reported no result in "
                                     + Words.count(it.getValue(), "instance"))
                             .collect(Collectors.joining())
                     + (forgotten.get() == 0

@@ -188,7 +188,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         if (tally.origins().told() > 0) {
             return "those who computed a result";
         }
-        return tally.unwatched().isPresent() ? "those who told a result" : "all";
+        return tally.unwatched().isPresent() ? "those who reported a result" : "all";
     }
 
     private List<String> help() {
@@ -197,7 +197,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         SidelinedLines.of(tally.origins()).ifPresent(lines::add);
         ToldResults.count(tally.origins()).ifPresent(lines::add);
         if (tally.remembered() > 0) {
-            lines.add("told: unknown for " + Words.count(tally.remembered(), "result")
+            lines.add("forwarded: unknown for " + Words.count(tally.remembered(), "result")
                     + " that members remembered from before");
         }
         ToldResults.onlyTold(tally.onlyTold(), "").ifPresent(lines::add);
@@ -225,7 +225,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                             .orElseGet(() -> decisions
                                     .record()
                                     .map(record -> resultless(record, p))
-                                    .orElse("told no result")));
+                                    .orElse("reported no result")));
         }
         return lines;
     }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "run",
         description = {
-            "Run PROTOCOL on Akka, in this JVM or in one for each process, and check its claims.",
+            "Run ALGORITHM on Akka, in this JVM or in one for each process, and check its claims.",
             "Claims are checked on the states that all processes had at the start of each round."
         })
 public final class RunCommand extends Question {

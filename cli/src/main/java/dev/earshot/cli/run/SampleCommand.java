@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "sample",
         description = {
-            "Run PROTOCOL in lock-step rounds on random heard-of sets and check its claims.",
+            "Run ALGORITHM in lock-step rounds on random heard-of sets and check its claims.",
             "A counterexample is shrunk, and saved for replay."
         })
 public final class SampleCommand extends Question implements Shardable {

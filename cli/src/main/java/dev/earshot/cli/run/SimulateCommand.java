@@ -44,8 +44,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "simulate",
         description = {
-            "Run PROTOCOL in virtual time, and check its claims. The same seed gives the same run, on any machine.",
-            "Faults and timeouts are written as in experiment files: see docs/formats/experiment.md."
+            "Run ALGORITHM in virtual time, and check its claims. The same seed gives the same run, on any machine.",
+            "Faults and timeouts are written as in study files: see docs/formats/experiment.md."
         })
 public final class SimulateCommand extends Question implements Shardable {
     private static final int MAX_RUNS = 1_000_000_000;

@@ -64,7 +64,7 @@ class SimulatedTotals extends InstanceTotals {
                     + millis(sorted.get((sorted.size() - 1) / 2)) + " in the median");
             lines.add("after " + rounds
                     + (decided() < runs ? ", in the runs that were decided" : "")
-                    + (origins().told() > 0 ? ", not counting told results" : ""));
+                    + (origins().told() > 0 ? ", not counting forwarded decisions" : ""));
         });
         lines.add(String.format(Locale.ROOT, "%.1f messages a run", (double) messages / runs));
         return lines;

@@ -29,7 +29,7 @@ final class UnmetEvent {
                 .map(miss -> ended(lengths, miss.nanos()) + ", too early for '"
                         + miss.event().value() + "'; a run must last longer than " + miss.time() + ", so "
                         + (miss.event().isTrace() ? TimedEvent.START_OF_TRACE : "name an earlier time")
-                        + ", or give an experiment such a duration");
+                        + ", or give a study such a duration");
     }
 
     private static String ended(List<Long> lengths, long due) {

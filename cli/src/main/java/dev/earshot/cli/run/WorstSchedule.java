@@ -222,7 +222,8 @@ record WorstSchedule(
                     backlog.decided()));
         }
         if (!resultless.isEmpty()) {
-            lines.add("note: without telling, " + ToldResults.names(resultless) + " would have no result even after "
+            lines.add("note: without forwarded decisions, " + ToldResults.names(resultless)
+                    + " would have no result even after "
                     + FaultScheduleRunner.perfectPhases(found.worst().n())
                     + " phases of perfect rounds, with the inputs of the worst schedule");
         }

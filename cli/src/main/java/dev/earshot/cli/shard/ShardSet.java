@@ -101,7 +101,7 @@ public final class ShardSet {
         if (twin != null && !twin.digest().equals(file.digest())) {
             throw new InputException("'" + twin.name() + "' and '" + file.name() + "' are both shard " + header.shard()
                     + ", with different results; name only one, and unless the runs were in real time, check"
-                    + " that the protocol is deterministic");
+                    + " that the algorithm is deterministic");
         }
     }
 

@@ -144,6 +144,6 @@ public final class ShardedSeries {
     }
 
     private static InputException unrepeatable(String what) {
-        return new InputException(what + ", so the protocol is not deterministic; run the study without --shard");
+        return new InputException(what + ", so the algorithm is not deterministic; run the study without --shard");
     }
 }

@@ -67,7 +67,7 @@ public record StudyIdentity(Map<String, List<String>> facts) {
         facts.put(VERSION, List.of(version()));
         facts.put(COMMAND, List.of(command.name()));
         command.positionalParameters().stream()
-                .filter(parameter -> parameter.paramLabel().equals("PROTOCOL"))
+                .filter(parameter -> parameter.paramLabel().equals("ALGORITHM"))
                 .forEach(parameter -> facts.put(PROTOCOL, List.copyOf(parameter.stringValues())));
         for (OptionSpec option : command.options()) {
             if (!LOCAL.contains(option.longestName())) {

@@ -39,7 +39,7 @@ public final class UiCommand implements Command {
     @Parameters(
             index = "0",
             arity = "0..1",
-            paramLabel = "PROTOCOL|FILE",
+            paramLabel = "ALGORITHM|FILE",
             description = "A .java file, a class of yours, a name from the catalogue, or a kept run, FILE.itf.json."
                     + " Without one, choose in the page.")
     @Nullable
@@ -130,7 +130,7 @@ public final class UiCommand implements Command {
     private void begin(Console console, WorkbenchSession session) {
         boolean isFile = subject != null && isRun(subject);
         if ((subject == null || isFile) && (n != null || !parameters.isEmpty())) {
-            throw new InputException("--n and -P are for a new run; name a PROTOCOL, or leave them out");
+            throw new InputException("--n and -P are for a new run; name an ALGORITHM, or leave them out");
         }
         try {
             if (subject != null && isFile) {

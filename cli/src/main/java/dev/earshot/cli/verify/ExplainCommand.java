@@ -37,11 +37,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "explain",
         description = {
-            "List the invariants and assumptions that each proof of PROTOCOL uses.",
+            "List the invariants and assumptions that each proof of ALGORITHM uses.",
             "Use verify for claims that are not proved, and --weaken to try weaker assumptions."
         })
 public final class ExplainCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin

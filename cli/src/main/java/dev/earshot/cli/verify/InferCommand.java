@@ -33,11 +33,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "infer",
         description = {
-            "Find invariants from which the claims of PROTOCOL follow, and print them as Java to paste.",
+            "Find invariants from which the claims of ALGORITHM follow, and print them as Java to paste.",
             "The invariants are compiled and verified with the claims; the exit code is that of verify."
         })
 public final class InferCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin
@@ -48,7 +48,7 @@ public final class InferCommand extends Question {
 
     @Option(
             names = "--from-scratch",
-            description = "Leave out the invariants that PROTOCOL states: they are neither used nor proved.")
+            description = "Leave out the invariants that ALGORITHM states: they are neither used nor proved.")
     boolean fromScratch;
 
     @Option(

@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
 /** Verifies a protocol for a command that goes on to deploy it, and decides whether it may run. */
 @NullMarked
 public final class ProtocolAdmission {
-    @Option(names = "--allow-refuted", description = "Begin even with a protocol that verify refutes.")
+    @Option(names = "--allow-refuted", description = "Begin even with an algorithm that verify refutes.")
     boolean allowsRefuted;
 
-    @Option(names = "--allow-unproved", description = "Begin even with a protocol that verify leaves open.")
+    @Option(names = "--allow-unproved", description = "Begin even with an algorithm that verify leaves open.")
     boolean allowsUnproved;
 
     /** What the protocol is to run. */

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "show",
         description = {
-            "Print the transition relation and proof obligations of PROTOCOL.",
+            "Print the transition relation and proof obligations of ALGORITHM.",
             "Nothing is proved, and parameters stand for all their values."
         })
 public final class ShowCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "sweep",
         description = {
-            "Verify PROTOCOL for each combination of parameter values.",
+            "Verify ALGORITHM for each combination of parameter values.",
             "Values that its constraints exclude are tried too, but the exit code covers only the"
                     + " allowed ones, if there are any."
         })
@@ -45,7 +45,7 @@ public final class SweepCommand extends Question {
     private static final int LARGEST_EXPLORED = 16;
     private static final int MOST = 10_000;
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name;
 
     @Mixin

@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "thresholds",
         description = {
-            "Derive for which parameters PROTOCOL is safe, and print the condition as Java to paste.",
+            "Derive for which parameters ALGORITHM is safe, and print the condition as Java to paste.",
             "The condition is proved for all n; the exit code is 2 if it stays a conjecture, if none is found,"
                     + " or if a termination or a reachable claim fails under it."
         })
 public final class ThresholdsCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     String name = "";
 
     @Mixin

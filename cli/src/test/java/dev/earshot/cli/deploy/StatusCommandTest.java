@@ -76,7 +76,7 @@ class StatusCommandTest {
         Answer answer = status(contact, contact);
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
-        assertThat(answer.text()).containsOnlyOnce("\np0 is sidelined: ");
+        assertThat(answer.text()).containsOnlyOnce("\np0 is excluded as a straggler: ");
         assertThat(answer.data().toString()).contains("cluster=[up, up], sidelined=[p0]");
     }
 
@@ -155,7 +155,7 @@ class StatusCommandTest {
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
         assertThat(answer.text())
-                .endsWith("p0 cannot learn the results from before it lost its journal, since the algorithm tells none;"
-                        + " save them before you replace another disk\n");
+                .endsWith("p0 cannot learn the results from before it lost its journal, since the algorithm forwards"
+                        + " no decisions; save them before you replace another disk\n");
     }
 }

@@ -119,7 +119,7 @@ public final class ExperimentFile {
     private List<SettingLine> entries(Node root) {
         List<SettingLine> entries = new ArrayList<>();
         if (!(root instanceof MappingNode mapping)) {
-            problems.add(name + ":1: an experiment is lines such as \"protocol: LastVoting\" and \"n: [3, 5]\"");
+            problems.add(name + ":1: a study is lines such as \"protocol: LastVoting\" and \"n: [3, 5]\"");
             return entries;
         }
         Map<String, String> seen = new HashMap<>();

@@ -346,7 +346,7 @@ public final class ProcessGroup implements AutoCloseable {
                             .flatMap(line -> line.output().stream())
                             .allMatch(output -> Content.differ(
                                     output.value(), outcome.value().get()))) {
-                throw new IllegalStateException(p + " told a result that is not in the record: " + told.get());
+                throw new IllegalStateException(p + " reported a result that is not in the record: " + told.get());
             }
             outcomes.add(new Decisions.Outcome<>(
                     outcome.value(),

@@ -399,7 +399,7 @@ public record Comparison(
                 }
             });
             if (columns.get() == null) {
-                throw new IllegalArgumentException(file + " is empty; run the experiment again");
+                throw new IllegalArgumentException(file + " is empty; run the study again");
             }
         } catch (IOException e) {
             String why = e instanceof FileSystemException failed && failed.getReason() != null
@@ -427,12 +427,12 @@ public record Comparison(
         try {
             return new RunCsvHeader(header);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(file + " " + e.getMessage() + "; run the experiment again", e);
+            throw new IllegalArgumentException(file + " " + e.getMessage() + "; run the study again", e);
         }
     }
 
     private static IllegalArgumentException broken(Path file, int line) {
-        return new IllegalArgumentException(file + ":" + line + " is no run; run the experiment again");
+        return new IllegalArgumentException(file + ":" + line + " is no run; run the study again");
     }
 
     /** How many instances each run was to have; not a number if the text is none. */

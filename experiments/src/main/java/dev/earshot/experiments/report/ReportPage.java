@@ -77,7 +77,7 @@ final class ReportPage {
                 .append(text(experiment.name()))
                 .append(" · Earshot</title>\n<style>")
                 .append(style())
-                .append("</style>\n</head>\n<body>\n<main>\n<p class=\"mark\">Earshot · experiment</p>\n<h1>");
+                .append("</style>\n</head>\n<body>\n<main>\n<p class=\"mark\">Earshot · study</p>\n<h1>");
         out.append(text(experiment.name())).append("</h1>\n");
         if (!experiment.question().isEmpty()) {
             paragraph(experiment.question(), "question");
@@ -304,7 +304,7 @@ final class ReportPage {
                 "early",
                 "overridden",
                 "fell back",
-                "results told");
+                "forwarded");
         for (SettingSummary setting : shown()) {
             double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
             row(

@@ -96,7 +96,8 @@ public final class RuntimeHelp {
             kinds.add(overridden(origins));
         }
         if (origins.told() > 0) {
-            kinds.add(origins.told() + " of " + (origins.told() + origins.computed()) + " results were told");
+            kinds.add(origins.told() + " of " + (origins.told() + origins.computed())
+                    + " results were forwarded decisions");
         }
         if (!origins.countsOverrides()) {
             kinds.add(uncounted(origins));

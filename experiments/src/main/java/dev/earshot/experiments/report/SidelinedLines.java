@@ -20,11 +20,11 @@ public final class SidelinedLines {
     public static Optional<String> of(ResultOrigins origins) {
         return origins.sidelined().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "sidelined: " + ToldResults.names(origins.sidelined().members()) + ", in "
-                                + (origins.isComplete() ? "" : "at least ")
-                                + origins.sidelined().instances()
-                                + " of the instances");
+                : Optional.of("stragglers excluded: "
+                        + ToldResults.names(origins.sidelined().members()) + ", in "
+                        + (origins.isComplete() ? "" : "at least ")
+                        + origins.sidelined().instances()
+                        + " of the instances");
     }
 
     /** Returns that line, ending with whose instances they are, as in {@code of the second}. */

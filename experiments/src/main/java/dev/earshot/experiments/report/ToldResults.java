@@ -32,13 +32,13 @@ public final class ToldResults {
         long told = origins.told();
         if (!origins.isComplete()) {
             long runs = origins.uncountedRuns();
-            return Optional.of("told: " + (told == 0 ? UNKNOWN : "at least " + told) + ", since "
+            return Optional.of("forwarded: " + (told == 0 ? UNKNOWN : "at least " + told) + ", since "
                     + runs + (runs == 1 ? " run" : " runs") + " did not count the results that came from another"
                     + " process");
         }
         return told == 0
                 ? Optional.empty()
-                : Optional.of("told: " + share(origins) + " results came from another process");
+                : Optional.of("forwarded: " + share(origins) + " results came from another process");
     }
 
     /** How many results were told, for a cell of a table. */
@@ -57,10 +57,10 @@ public final class ToldResults {
         }
         return Optional.of("note: " + where + names(processes)
                 + (processes.size() == 1
-                        ? " never computed a result itself, and was only told; it may have lagged behind, or the"
-                                + " algorithm may not let it decide"
-                        : " never computed a result themselves, and were only told; they may have lagged behind, or"
-                                + " the algorithm may not let them decide"));
+                        ? " never computed a result itself, and only took forwarded decisions; it may have lagged"
+                                + " behind, or the algorithm may not let it decide"
+                        : " never computed a result themselves, and only took forwarded decisions; they may have"
+                                + " lagged behind, or the algorithm may not let them decide"));
     }
 
     /** At least one process, as in {@code p1, p2 and p3}. */

@@ -148,7 +148,7 @@ public final class ExperimentRunner {
 
     static BadExperimentException changed(Run run) {
         return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
-                + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
+                + " in the folder of results is not what it is when it is run now: Earshot or the algorithm has"
                 + " changed since; " + ResultFolder.REMEDY));
     }
 

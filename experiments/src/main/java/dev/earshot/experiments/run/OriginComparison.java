@@ -66,7 +66,7 @@ final class OriginComparison {
         return names.stream()
                 .filter(name -> !name.startsWith(Origin.CONTENT_OF) && differs(name))
                 .findFirst()
-                .map(name -> "has the runs of another experiment: " + difference(name));
+                .map(name -> "has the runs of another study: " + difference(name));
     }
 
     private String difference(String name) {

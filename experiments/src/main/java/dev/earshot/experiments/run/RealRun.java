@@ -325,7 +325,7 @@ final class RealRun {
         if (thrown instanceof ClaimBrokenException claim) {
             broken(claim.run());
         } else if (!(thrown instanceof NobodyLeftException)) {
-            throw new IllegalStateException("an instance failed in an experiment", thrown);
+            throw new IllegalStateException("an instance failed in a study", thrown);
         }
     }
 

@@ -88,7 +88,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private void claim(String identity) throws IOException {
         if (Files.exists(folder.resolve(Rows.FILE))) {
             throw new BadExperimentException(List.of(folder + " has runs.csv without " + IDENTITY
-                    + ", so nobody knows of which experiment; choose another folder"));
+                    + ", so nobody knows of which study; choose another folder"));
         }
         AtomicFile.write(folder.resolve(IDENTITY), identity);
     }

@@ -97,7 +97,7 @@ public final class ShardedExperiment {
                     : experiment.repetitions();
             if (some.size() < least || some.get(some.size() - 1).repetition() != some.size() - 1) {
                 throw new BadExperimentException(
-                        List.of("the shards lack runs of the experiment; remove them, and run them again"));
+                        List.of("the shards lack runs of the study; remove them, and run them again"));
             }
             runs.addAll(some);
         }

@@ -126,7 +126,7 @@ public final class StallDiagnosis {
                 && !record.processes().stream().allMatch(StallDiagnosis::lacksResult);
         return couldBeTold
                 ? telling.harm()
-                        .map(harm -> "no result is told, since that would break \"" + harm.claim()
+                        .map(harm -> "no decision is forwarded, since that would break \"" + harm.claim()
                                 + "\" (docs/reference/model.md)")
                 : Optional.empty();
     }

@@ -48,7 +48,8 @@ class ResultOriginsTest {
         assertThat(RuntimeHelp.lines(told.plus(ResultOrigins.UNCOUNTED_RUN)))
                 .containsExactly(
                         "overridden: unknown, since 1 run did not count where timeouts were changed or rounds held back",
-                        "told: at least 2, since 1 run did not count the results that" + " came from another process");
+                        "forwarded: at least 2, since 1 run did not count the results that came from"
+                                + " another process");
     }
 
     @Test

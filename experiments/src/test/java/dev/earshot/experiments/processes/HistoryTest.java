@@ -75,7 +75,7 @@ class HistoryTest {
                 Optional.empty());
 
         assertThatThrownBy(() -> ProcessGroup.recorded(1, Optional.of(told), recoveredWith(7)))
-                .hasMessageStartingWith("p0 told a result that is not in the record");
+                .hasMessageStartingWith("p0 reported a result that is not in the record");
     }
 
     @Test

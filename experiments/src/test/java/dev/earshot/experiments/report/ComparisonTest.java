@@ -151,7 +151,7 @@ class ComparisonTest {
 
                 assertThatThrownBy(() -> Comparison.of(folder, folder, Set.of()))
                         .as("%s = %s", column, value)
-                        .hasMessage(runs + ":3 is no run; run the experiment again");
+                        .hasMessage(runs + ":3 is no run; run the study again");
             }
         }
     }

@@ -20,23 +20,23 @@ class SidelinedLinesTest {
 
     @Test
     void the_only_setting_is_not_named() {
-        assertThat(lines(P0_AND_P3)).containsExactly("sidelined: p0 and p3, in 2 of the instances");
+        assertThat(lines(P0_AND_P3)).containsExactly("stragglers excluded: p0 and p3, in 2 of the instances");
         assertThat(RuntimeHelp.lines(P0_AND_P3)).isEqualTo(lines(P0_AND_P3));
     }
 
     @Test
     void settings_share_a_line_if_they_sidelined_the_same_members() {
-        assertThat(lines(P0, P0)).containsExactly("sidelined: p0, in 2 of the instances of all settings");
+        assertThat(lines(P0, P0)).containsExactly("stragglers excluded: p0, in 2 of the instances of all settings");
         assertThat(lines(P0, ResultOrigins.NONE, P0_AND_P3, P0))
                 .containsExactly(
-                        "sidelined: p0, in 2 of the instances of s0 and s3",
-                        "sidelined: p0 and p3, in 2 of the instances of s2");
+                        "stragglers excluded: p0, in 2 of the instances of s0 and s3",
+                        "stragglers excluded: p0 and p3, in 2 of the instances of s2");
     }
 
     @Test
     void an_uncounted_run_makes_the_count_a_lower_bound_and_alone_gives_no_line() {
         assertThat(lines(P0.plus(ResultOrigins.UNCOUNTED_RUN)))
-                .containsExactly("sidelined: p0, in at least 1 of the instances");
+                .containsExactly("stragglers excluded: p0, in at least 1 of the instances");
         assertThat(lines(ResultOrigins.UNCOUNTED_RUN)).isEmpty();
     }
 }

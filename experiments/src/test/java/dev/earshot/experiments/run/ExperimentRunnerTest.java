@@ -152,7 +152,7 @@ class ExperimentRunnerTest {
                 .isInstanceOf(BadExperimentException.class)
                 .hasMessage(
                         "run 0 of setting 0 in the folder of results is not what it is when it is run now: Earshot or"
-                                + " the protocol has changed since; " + ResultFolder.REMEDY);
+                                + " the algorithm has changed since; " + ResultFolder.REMEDY);
     }
 
     @Test

@@ -94,7 +94,7 @@ class GrowingStudyTest {
                 .hasMessageContaining("has runs with timeout: 40ms, a value that this study lacks");
         assertThatThrownBy(() -> run(FIRST + "; seed: 1", "grown")).hasMessageContaining("there 'seed: 0'");
         assertThatThrownBy(() -> run(FIRST + "; engine: [simulated, akka]", "grown"))
-                .hasMessageContaining("another experiment");
+                .hasMessageContaining("another study");
         assertIsAsFresh(FIRST);
     }
 

@@ -145,7 +145,7 @@ class OriginsTest {
 
         assertThatThrownBy(() -> run(1))
                 .isInstanceOf(BadExperimentException.class)
-                .hasMessage(folder.resolve("out") + " has the runs of another experiment: there 'cores: 1000', here"
+                .hasMessage(folder.resolve("out") + " has the runs of another study: there 'cores: 1000', here"
                         + " 'cores: " + Runtime.getRuntime().availableProcessors()
                         + "'; " + ResultFolder.REMEDY);
         assertThat(Origin.of(Toys.read("protocol: ToyOneThirdRule\n"))).doesNotContain("cores");

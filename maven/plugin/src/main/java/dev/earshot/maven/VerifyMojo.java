@@ -138,10 +138,10 @@ public final class VerifyMojo extends AbstractMojo {
             checkConstructors(found, places);
         } else if (failIfNoProtocols) {
             throw new MojoExecutionException(
-                    "there is no protocol in " + classes + ": no class there extends RoundProcess and has claims;"
+                    "there is no algorithm in " + classes + ": no class there extends RoundProcess and has claims;"
                             + " to verify classes from elsewhere, list them in <protocols>");
         } else {
-            skipModule("there is no protocol with claims in " + classes);
+            skipModule("there is no algorithm with claims in " + classes);
         }
     }
 
@@ -176,7 +176,7 @@ public final class VerifyMojo extends AbstractMojo {
                     throw new MojoExecutionException(
                             "nothing was verified: no proof can cover " + each.name() + ", since " + each.reason()
                                     + "; make it a static class with a name, or name the others in <protocols>");
-                case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, but " + each.reason());
+                case UNLOADABLE -> unloadable.add(each.name() + " may be an algorithm, but " + each.reason());
             }
         }
         if (!unloadable.isEmpty()) {
@@ -279,7 +279,9 @@ public final class VerifyMojo extends AbstractMojo {
         }
         int others = printed.failures().size() - 1;
         String cause = printed.failures().get(0)
-                + (others == 0 ? "" : others == 1 ? "; 1 more protocol fails" : "; " + others + " more protocols fail")
+                + (others == 0
+                        ? ""
+                        : others == 1 ? "; 1 more algorithm fails" : "; " + others + " more algorithms fail")
                 + "; see above and in " + out;
         switch (code) {
             case 1 -> throw new MojoFailureException("a claim is refuted by an executed run: " + cause);

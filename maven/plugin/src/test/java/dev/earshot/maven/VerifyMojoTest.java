@@ -256,7 +256,7 @@ class VerifyMojoTest {
         compiled("public class Plain {}").execute();
 
         assertThat(log)
-                .containsExactly("info: skipped: there is no protocol with claims in " + project.resolve("classes"));
+                .containsExactly("info: skipped: there is no algorithm with claims in " + project.resolve("classes"));
     }
 
     @Test
@@ -316,7 +316,7 @@ class VerifyMojoTest {
 
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoExecutionException.class)
-                .hasMessageContaining("Plain$Heir may be a protocol, but it cannot be loaded")
+                .hasMessageContaining("Plain$Heir may be an algorithm, but it cannot be loaded")
                 .hasMessageNotContaining("Plain$Other");
         assertThat(log).anyMatch(line -> line.startsWith("warn: Earshot cannot follow Maven's toolchain"));
     }
@@ -377,7 +377,7 @@ class VerifyMojoTest {
         Files.writeString(out.resolve("earshot.html"), "<title>All is proved · Earshot</title>");
         Files.writeString(out.resolve("notes.html"), "mine");
 
-        assertThatThrownBy(mojo::execute).hasMessageStartingWith("there is no protocol in");
+        assertThatThrownBy(mojo::execute).hasMessageStartingWith("there is no algorithm in");
 
         assertThat(out.toFile().list()).containsExactly("notes.html");
     }

@@ -47,7 +47,7 @@ public final class RestoreBootstrap {
             protocol.refuses(n).ifPresent(constraint -> {
                 throw new RefusedException("a new group grows from one voter, which "
                         + protocol.protocol().name() + " does not allow: " + constraint
-                        + "; restore a backup with the default protocol");
+                        + "; restore a backup with the default algorithm");
             });
         }
         List<ConfiguredMember> seats = new ArrayList<>();

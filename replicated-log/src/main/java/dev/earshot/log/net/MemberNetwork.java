@@ -321,7 +321,7 @@ public final class MemberNetwork {
             if (envelope.writerIndex() > FrameFormat.LARGEST) {
                 envelope.release();
                 self.notices()
-                        .accept("drops a message of more than 16 MiB; let the protocol send fewer values at once");
+                        .accept("drops a message of more than 16 MiB; let the algorithm send fewer values at once");
                 return false;
             }
             connection.send(envelope);

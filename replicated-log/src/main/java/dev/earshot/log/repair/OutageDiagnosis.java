@@ -81,7 +81,7 @@ public final class OutageDiagnosis {
             return position.leader() != null
                     ? ""
                     : self + " reaches a majority, which is choosing a leader;"
-                            + " if that lasts, check whether all members reach each other, and whether the protocol"
+                            + " if that lasts, check whether all members reach each other, and whether the algorithm"
                             + " needs a larger quorum";
         }
         return self + " reaches " + up + " of " + voters.size() + " voters, and a leader needs " + majority + ": "

@@ -176,7 +176,7 @@ final class Membership {
         int n = latest().voters().size() + (change.kind() == MembershipChange.Kind.VOTER ? 1 : 0) - (votes ? 1 : 0);
         return n == 0
                 ? Optional.of(name + " is the last voter; add another first")
-                : protocol.refuses(n).map(why -> "the protocol does not allow " + n + " voters: " + why);
+                : protocol.refuses(n).map(why -> "the algorithm does not allow " + n + " voters: " + why);
     }
 
     private void set(long slot, MembershipConfig config) {

@@ -6,9 +6,9 @@ public final class InvariantException extends RuntimeException {
 
     /** Says what has happened in the slot. */
     public InvariantException(long slot, String what) {
-        super(
-                "an invariant is broken in slot " + slot + ": " + what
-                        + "; keep the folders of all members; verify the protocol if it is your own, and otherwise report this");
+        super("an invariant is broken in slot " + slot + ": " + what
+                + "; keep the folders of all members; verify the algorithm if it is your own, and"
+                + " otherwise report this");
     }
 
     /** Throws unless the invariant holds, with or without {@code -ea}. */

@@ -99,15 +99,15 @@ public final class SlotProtocol {
                 "it does not claim agreement and irrevocability; add Consensus.claim to its claims, and verify it");
         checked.require(
                 !protocol.telling().isForbidden(),
-                "it forbids telling, and the members of a log tell each other what slots have decided");
+                "it states forbidTelling(), and the members of a log forward the decisions of slots to each other");
         checked.require(
                 protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS && !protocol.isAltered(),
                 "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
                         + " use a variant of LastVoting or OneThirdRule");
         checked.require(
                 protocol.telling().isOn(),
-                "the members of a log tell each other what slots have decided, and its claims do not allow for that;"
-                        + " add spec.allowTelling() to them, and verify it");
+                "the members of a log forward the decisions of slots to each other, and its claims do not allow for"
+                        + " that; add spec.allowTelling() to them, and verify it");
         checked.codecs();
         return IntStream.rangeClosed(3, LogLimits.MEMBERS)
                 .filter(n -> checked.refuses(n).isEmpty())

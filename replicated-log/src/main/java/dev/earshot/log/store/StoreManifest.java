@@ -102,7 +102,7 @@ record StoreManifest(
                             + "'; give each member a folder of its own");
         }
         own.difference(identity).ifPresent(difference -> {
-            throw refusal(volume, "was written for another group or protocol (keep the folder): " + difference);
+            throw refusal(volume, "was written for another group or algorithm (keep the folder): " + difference);
         });
         return new StoreManifest(format, disk, secret, member, own, segments, snapshots, marks);
     }

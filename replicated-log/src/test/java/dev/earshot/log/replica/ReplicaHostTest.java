@@ -322,9 +322,9 @@ class ReplicaHostTest {
         receive("p1", 0, new LogMessage.Decided(slot, new LogBatch(1, 1, "p1", List.of())));
 
         assertThat(replica.stopped())
-                .isEqualTo(
-                        "the log a has stopped: an invariant is broken in slot " + slot + ": " + what
-                                + "; keep the folders of all members; verify the protocol if it is your own, and otherwise report this");
+                .isEqualTo("the log a has stopped: an invariant is broken in slot " + slot + ": " + what
+                        + "; keep the folders of all members; verify the algorithm if it is your own, and"
+                        + " otherwise report this");
         assertThat(other.stopped()).isNull();
     }
 

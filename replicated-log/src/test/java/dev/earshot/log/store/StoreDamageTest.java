@@ -252,7 +252,7 @@ class StoreDamageTest {
         assertRefused(
                 "p0",
                 other,
-                "was written for another group or protocol (keep the folder): "
+                "was written for another group or algorithm (keep the folder): "
                         + other.difference(IDENTITY).orElseThrow());
         assertThat(recovered()).hasSize(3);
     }

@@ -53,7 +53,7 @@ public final class SendableValues {
             require("send its result", remedy, out, () -> results.writeForOthers(result, out));
             if (context.tells()) {
                 // a result that is told travels as a message, which holds no null
-                require("tell its result", remedy, out, () -> messages.writeOutput(result, out));
+                require("forward its decision", remedy, out, () -> messages.writeOutput(result, out));
             }
         });
     }

@@ -155,10 +155,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.mostHeld = 3 * settings.mostInstances();
         refuseIfWentBack();
         if (context.rules().adds(RuntimeRule.SIDELINE) && !context.maySideline()) {
-            notices.warn(
-                    "sidelines nobody, since that rule needs flow control and an asynchronous algorithm that claims"
-                            + " agreement, Consensus.validity and a termination without from(…) whose goal is"
-                            + " Consensus.allDecided() and whose good rounds can come in a later phase");
+            notices.warn("excludes no stragglers, since that rule needs flow control and an asynchronous algorithm that"
+                    + " claims agreement, Consensus.validity and a termination without from(…) whose goal is"
+                    + " Consensus.allDecided() and whose good rounds can come in a later phase");
         }
         this.invariants = new NodeAssertions(self, this::isSynced);
         this.detector = new FailureDetector(n, self, RuleSet.SILENCE.toNanos(), context::isCutOff, now);
@@ -406,8 +405,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
 
     private void reportSidelined() {
         PidSet late = sidelined();
-        late.minus(saidSidelined).forEach(it -> notices.say("sidelines " + it + ", which half the group finds late"));
-        saidSidelined.minus(late).forEach(it -> notices.say("no longer sidelines " + it));
+        late.minus(saidSidelined)
+                .forEach(it -> notices.say("excludes the straggler " + it + ", which half the group finds late"));
+        saidSidelined.minus(late).forEach(it -> notices.say("no longer excludes " + it));
         saidSidelined = late;
     }
 

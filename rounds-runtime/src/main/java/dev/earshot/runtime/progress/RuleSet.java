@@ -47,7 +47,7 @@ public record RuleSet(String row, int switches) {
 
     /** The forms of rules, for messages. */
     public static final String FORMS =
-            "default, which is stored as default@0.11, plain for rounds without help, or 0.8;"
+            "default, which is stored as default@0.11, plain for rounds without runtime optimisations, or 0.8;"
                     + " single rules are switched as in default - fallback or plain + telling";
 
     /** The rows that stored files may name and that no run follows any more, each with the release that removed it. */
@@ -122,7 +122,7 @@ public record RuleSet(String row, int switches) {
         String name = rowIn(text);
         if (REMOVED_ROWS.containsKey(name)) {
             return Optional.of("the rules " + name + " were removed in " + REMOVED_ROWS.get(name)
-                    + "; use default, or plain for rounds without help");
+                    + "; use default, or plain for rounds without runtime optimisations");
         }
         for (Matcher change = CHANGE.matcher(text.substring(name.length())); change.find(); ) {
             String word = change.group(2);

@@ -116,8 +116,9 @@ class SidelinedNodeTest {
 
         assertThat(List.of(hintsOf(0), hintsOf(1), hintsOf(2))).containsOnly(List.of("-", "-", "-"));
         assertThat(group.notices)
-                .filteredOn(it -> it.startsWith("p1") && it.contains("sidelines"))
-                .containsExactly("p1 sidelines p0, which half the group finds late", "p1 no longer sidelines p0");
+                .filteredOn(it -> it.startsWith("p1") && it.contains("excludes"))
+                .containsExactly(
+                        "p1 excludes the straggler p0, which half the group finds late", "p1 no longer excludes p0");
     }
 
     @Test
@@ -150,7 +151,7 @@ class SidelinedNodeTest {
         start(Policies.withRules(without, "0.8 - flow-control + sideline"));
 
         assertThat(group.notices)
-                .filteredOn(it -> it.contains("sidelines nobody"))
+                .filteredOn(it -> it.contains("excludes no stragglers"))
                 .singleElement()
                 .asString()
                 .contains("p0");
@@ -170,10 +171,10 @@ class SidelinedNodeTest {
         assertThat(load(5)).isBetween(300, 1_000);
         assertThat(reportsTo(0) + reportsTo(1) + reportsTo(2)).isZero();
         assertThat(group.notices)
-                .filteredOn(it -> it.contains("sidelines"))
+                .filteredOn(it -> it.contains("excludes"))
                 .singleElement()
                 .asString()
-                .contains("p0", "sidelines nobody");
+                .contains("p0", "excludes no stragglers");
     }
 
     @Test

@@ -96,7 +96,7 @@ class ToldResultsTest {
                 run(protocol, List.of(5000, 5000, 5000, 1), network(0)).broken().orElseThrow();
 
         assertThat(broken.violation().claim()).isEqualTo(LIMIT);
-        assertThat(broken.violation().falsePart()).isEqualTo("false once p3 is told the result 5000");
+        assertThat(broken.violation().falsePart()).isEqualTo("false once p3 takes the forwarded decision 5000");
         assertThat(Trace.execute(protocol, broken.trace().schedule(), LIMIT).violation())
                 .contains(broken.violation());
     }
@@ -161,7 +161,7 @@ class ToldResultsTest {
 
         assertThat(run(ofOutput, LOW_LIMIT, network(0)).broken())
                 .map(it -> it.violation().falsePart())
-                .contains("false once p3 is told the result 5");
+                .contains("false once p3 takes the forwarded decision 5");
         Episode<?> kept = run(ofFields, LOW_LIMIT, network(0));
         assertThat(kept.result(3)).map(Episode.Result::value).contains(5);
         assertThat(kept.broken()).isEmpty();
@@ -215,7 +215,7 @@ class ToldResultsTest {
             assertThatThrownBy(
                             () -> group.propose(LOW_LIMIT).toCompletableFuture().join())
                     .hasCauseInstanceOf(ClaimBrokenException.class)
-                    .hasMessageContaining("false once p3 is told the result 5");
+                    .hasMessageContaining("false once p3 takes the forwarded decision 5");
         }
     }
 

@@ -334,7 +334,7 @@ class UnwritableValuesTest {
 
     private static final Map<Integer, String> OBSTACLES = Map.of(
             0, "cannot send a message: Noting.Tell.send: " + Note.class.getName() + ".text() returns null",
-            -1, "cannot tell its result: " + Note.class.getName() + ".text() returns null",
+            -1, "cannot forward its decision: " + Note.class.getName() + ".text() returns null",
             150_000, "cannot send its result: it has 300005 bytes, and the limit is 249000; decide a hash or a key");
 
     @Test

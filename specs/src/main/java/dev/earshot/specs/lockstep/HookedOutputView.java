@@ -106,7 +106,7 @@ public final class HookedOutputView<P extends RoundProcess<?, ?>> implements Res
             Global<P> earlier = claim instanceof Claim.OfPair ? copied(given.earlier(), objects) : now;
             return Optional.of(new ClaimInState<>(claim, earlier, now));
         } catch (IllegalArgumentException | UncheckedIOException | ProtocolException | LinkageError e) {
-            gap = "\"" + given.claim().name() + "\" was not checked on told results: that takes a copy of "
+            gap = "\"" + given.claim().name() + "\" was not checked on forwarded decisions: that takes a copy of "
                     + original.name() + ", which has its own output(), and " + e.getMessage();
             return Optional.empty();
         }

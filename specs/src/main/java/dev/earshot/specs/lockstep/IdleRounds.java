@@ -45,7 +45,7 @@ public final class IdleRounds<P extends RoundProcess<?, ?>> {
         /** The algorithm may use its rounds as a clock. */
         NO_AGREEMENT("unless the round serves as a clock, override enough() or claim Consensus.agreement()"),
         /** The runtime was told to do without the rule. */
-        RULE_OFF("override enough(), or switch the rule silence on");
+        RULE_OFF("override enough(), or switch on null messages with the rule silence");
 
         private final String advice;
 

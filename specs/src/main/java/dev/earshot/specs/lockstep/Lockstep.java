@@ -545,7 +545,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         }
         protocol.fields().firstDifference(process, kept).ifPresent(field -> {
             throw new ProtocolException(enough(host) + " of " + p + " changed field " + field
-                    + "; enough reads the state, only update changes it");
+                    + "; enough() reads the state, only update changes it");
         });
     }
 

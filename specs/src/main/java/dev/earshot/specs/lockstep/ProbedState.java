@@ -69,7 +69,7 @@ final class ProbedState<P extends RoundProcess<?, ?>> {
                         claim.where(),
                         run.round(),
                         told.stream().toList(),
-                        "false once " + processes + (told.size() == 1 ? " is" : " are") + " told the result "
+                        "false once " + processes + (told.size() == 1 ? " takes" : " take") + " the forwarded decision "
                                 + StateFields.show(result.get())));
     }
 

@@ -251,7 +251,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             Optional<Specification<? super P>> specification,
             Supplier<Optional<Protocol<P>>> shipped) {
         return LinkageErrorAdvice.linked(
-                "the protocol", () -> new Protocol<>(maker, specification, false, null, null, shipped));
+                "the algorithm", () -> new Protocol<>(maker, specification, false, null, null, shipped));
     }
 
     /**
@@ -261,7 +261,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public static Protocol<?> of(Class<?> type, Map<String, Integer> parameters) {
         if (!RoundProcess.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
-            throw new ProtocolException(type.getName() + " is not a protocol; expected a concrete subclass of "
+            throw new ProtocolException(type.getName() + " is not an algorithm; expected a concrete subclass of "
                     + RoundProcess.class.getName());
         }
         PrintedLines.silenceSearches(type);

@@ -224,7 +224,7 @@ public final class ToldRunWatch<P extends RoundProcess<?, ?>> {
                 run.round(),
                 told,
                 "false once " + told.stream().map(Pid::toString).collect(Collectors.joining(", "))
-                        + (told.size() == 1 ? " is" : " are") + " told the result "
+                        + (told.size() == 1 ? " takes" : " take") + " the forwarded decision "
                         + StateFields.show(run.output(choice.teller())));
     }
 }

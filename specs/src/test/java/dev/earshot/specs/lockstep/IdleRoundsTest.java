@@ -65,7 +65,7 @@ class IdleRoundsTest {
 
         assertThat(found(pausing, true)).isEmpty();
         assertThat(found(pausing, false))
-                .allMatch(it -> it.endsWith("; override enough(), or switch the rule silence on"))
+                .allMatch(it -> it.endsWith("; override enough(), or switch on null messages with the rule silence"))
                 .extracting(it -> it.split(" ", -1)[1])
                 .containsExactly("Pause", "Listen", "Collect");
     }

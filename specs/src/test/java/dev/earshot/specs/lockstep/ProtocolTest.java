@@ -91,13 +91,13 @@ class ProtocolTest {
         assertRefused(
                 String.class,
                 Map.of(),
-                "java.lang.String is not a protocol; expected a concrete subclass of"
+                "java.lang.String is not an algorithm; expected a concrete subclass of"
                         + " dev.earshot.specs.RoundProcess");
         assertRefused(
                 NotConcrete.class,
                 Map.of(),
                 NotConcrete.class.getName()
-                        + " is not a protocol; expected a concrete subclass of dev.earshot.specs.RoundProcess");
+                        + " is not an algorithm; expected a concrete subclass of dev.earshot.specs.RoundProcess");
         assertRefused(
                 WithoutConstructor.class,
                 Map.of("f", 1),

@@ -93,7 +93,8 @@ class TellingTest {
 
         assertThat(telling.isOn()).isFalse();
         assertThat(telling.harm())
-                .contains(new Telling.Harm(LIMIT, "with the inputs 2,0,2,2 it is false once p1 is told the result 2"));
+                .contains(new Telling.Harm(
+                        LIMIT, "with the inputs 2,0,2,2 it is false once p1 takes the" + " forwarded decision 2"));
     }
 
     @Test

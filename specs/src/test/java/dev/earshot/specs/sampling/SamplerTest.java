@@ -219,7 +219,7 @@ class SamplerTest {
         assertThatThrownBy(() -> Sampler.of(writing, 2).sample())
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(
-                        "Impatient.Wait.enough of p0 changed field asked; enough reads the state, only update changes"
+                        "Impatient.Wait.enough of p0 changed field asked; enough() reads the state, only update changes"
                                 + " it");
     }
 

@@ -143,7 +143,7 @@ final class OutputReader<P extends RoundProcess<?, ?>> {
             return system;
         }
         List<GuidedClaim> told = readAgainAtSource(holder)
-                .orElseThrow(() -> new Unreadable("a claim cannot be read where a result is told", "output"));
+                .orElseThrow(() -> new Unreadable("a claim cannot be read where a decision is forwarded", "output"));
         return system.with(told.stream()
                 .filter(claim -> names.contains(claim.name()) && OutputReading.isRedirected(claim))
                 .toList());

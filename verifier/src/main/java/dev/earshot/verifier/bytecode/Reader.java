@@ -290,8 +290,8 @@ public final class Reader {
     private static Stream<String> silences(Protocol<?> protocol, RoundSystem system) {
         return system.rounds().stream()
                 .filter(round -> protocol.isAltered() && round.sends() != Literal.TRUE)
-                .map(
-                        round -> "in round " + round.name()
-                                + " a liar cannot forge a message that the code does not send; send an empty one to cover that");
+                .map(round -> "in round " + round.name()
+                        + " a Byzantine process cannot forge a message that the code does not send; send an"
+                        + " empty one to cover that");
     }
 }

@@ -78,8 +78,8 @@ public record Evidence(Map<String, String> files, TlaExport tla, int scripts) {
                 }
             } else if (run.filter(it -> it.rounds().stream().anyMatch(HeardOfSets::isObserved))
                     .isPresent()) {
-                omissions.add("the run against " + claim.name()
-                        + ": it needs a result that is told, so TLC will not find it");
+                omissions.add(
+                        "the run against " + claim.name() + ": it needs a forwarded decision, so TLC will not find it");
             } else {
                 run.ifPresent(it -> runs.put(claim.name(), RunBounds.of(protocol, it)));
             }

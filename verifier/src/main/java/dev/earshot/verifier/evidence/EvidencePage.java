@@ -61,7 +61,7 @@ final class EvidencePage {
                                 plain(it.where().toString()),
                                 plain(it.verdict().strength())
                                         + (ClaimAccounting.isOnlyOfComputedResults(report, it)
-                                                ? ", not of told results"
+                                                ? ", not of forwarded decisions"
                                                 : ""),
                                 plain(it.holdsIf())))
                         .toList());
@@ -146,10 +146,10 @@ final class EvidencePage {
                         + " and the steps that derive their axioms. All " + smt.scripts()
                         + " scripts must be `unsat`:");
         code("sh", "sh smt/" + SmtFiles.RUNNER + " cvc5");
-        paragraph(
-                "This trusts Earshot's translation of the Java into obligations, and its proof kernel. The scripts prove a claim only if"
-                        + " its verdict above is PROVED. An obligation that simplification alone shows has no file. Neither has the step from"
-                        + " lock-step runs to told results, nor a claim of tolerated crashes.");
+        paragraph("This trusts Earshot's translation of the Java into obligations, and its proof kernel. The scripts"
+                + " prove a claim only if its verdict above is PROVED. An obligation that simplification alone"
+                + " shows has no file. Neither has the step from lock-step runs to forwarded decisions, nor a"
+                + " claim of tolerated crashes.");
         list("* ", smt.gaps());
     }
 

@@ -81,7 +81,8 @@ public final class ChangingLiars {
                 .map(number -> number.of(schedule.start(protocol).now().at(Pid.of(0))))
                 .filter(most -> liars.size() > most)
                 .map(most -> listed(liars) + " lie in this run, and " + fixed.number() + " = " + most + ": "
-                        + predicate.name() + " lets the liars change between rounds; for fixed liars assume "
+                        + predicate.name() + " lets the Byzantine processes change between rounds; for a fixed set of"
+                        + " them assume "
                         + fixed.method() + "(" + fixed.number() + ")");
     }
 

@@ -158,7 +158,7 @@ public final class ClosingSentence {
                 .filter(claim -> ClaimAccounting.isOnlyOfComputedResults(report, claim))
                 .map(ClosingSentence::name)
                 .toList();
-        return names.isEmpty() ? "" : "told results need not satisfy " + String.join(", ", names);
+        return names.isEmpty() ? "" : "forwarded decisions need not satisfy " + String.join(", ", names);
     }
 
     private static String termination(ClaimReport claim) {

@@ -60,7 +60,7 @@ final class HtmlReport {
                         .entries(ClaimStatus.DESELECTED)
                         .isEmpty());
         if (all > 1) {
-            return (good == all ? "All " + all : good + " of " + all) + " protocols hold"
+            return (good == all ? "All " + all : good + " of " + all) + " algorithms hold"
                     + (isSelection ? " in the selected claims" : "");
         }
         if (good == 1) {
@@ -119,12 +119,12 @@ final class HtmlReport {
                 .flatMap(report -> report.claims().stream())
                 .toList());
         page.open("section", "aria-labelledby", "protocols").line();
-        page.element("h2", "Protocols", "id", "protocols").line();
+        page.element("h2", "Algorithms", "id", "protocols").line();
         page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-labelledby", "protocols")
                 .open("table", "class", "overview")
                 .open("thead")
                 .open("tr");
-        page.element("th", "Protocol", "scope", "col");
+        page.element("th", "Algorithm", "scope", "col");
         shown.forEach(outcome -> page.element("th", outcome.title(), "scope", "col", "class", "number"));
         page.element("th", "Time", "scope", "col", "class", "number")
                 .close()
@@ -174,7 +174,8 @@ final class HtmlReport {
         page.close().line();
         page.element(
                         "p",
-                        "Every run on this page was executed by the protocol's own code. What is unknown is not proved.",
+                        "Every run on this page was executed by the algorithm's own code. What is unknown"
+                                + " is not proved.",
                         "class",
                         "muted")
                 .line();

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public record TlaExport(Map<String, String> files, List<Check> checks, List<String> omissions) {
     /** What no module has. */
     public static final String NEVER_EXPORTED =
-            "overflow of integers, enough(), results that are told, and that the assumptions and good rounds can be met";
+            "overflow of integers, enough(), forwarded decisions, and that the assumptions and good rounds can be met";
 
     /** Copies the collections. */
     public TlaExport {

@@ -91,7 +91,8 @@ class WaitingTest {
     void a_process_that_changes_when_it_is_asked_is_refused() {
         assertThatThrownBy(() -> explored(true, true))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("Least.Exchange.enough changed the state; enough reads the state, only update changes it");
+                .hasMessage("Least.Exchange.enough changed the state; enough() reads the state, only"
+                        + " update changes it");
     }
 
     /** Has heard enough when it has heard all, if what is asked then does not fail. */

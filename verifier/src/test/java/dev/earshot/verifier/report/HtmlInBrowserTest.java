@@ -78,7 +78,7 @@ class HtmlInBrowserTest {
         assertThat(count(visit.dom(), "<tr")).isEqualTo(count(html, "<tr"));
         assertThat(count(visit.dom(), "<li")).isEqualTo(count(html, "<li"));
         assertThat(count(visit.dom(), "<path")).isEqualTo(count(html, "<path"));
-        assertThat(visit.dom()).contains("1 of 4 protocols hold", "Refuted", "dev.earshot.specs.toy.ToyOneThirdRule");
+        assertThat(visit.dom()).contains("1 of 4 algorithms hold", "Refuted", "dev.earshot.specs.toy.ToyOneThirdRule");
     }
 
     @Test

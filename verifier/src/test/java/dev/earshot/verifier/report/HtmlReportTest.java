@@ -78,7 +78,7 @@ class HtmlReportTest {
 
     @Test
     void the_headline_says_whether_all_holds() {
-        assertThat(PAGE).contains("<h1 class=\"fails\">1 of 4 protocols hold</h1>");
+        assertThat(PAGE).contains("<h1 class=\"fails\">1 of 4 algorithms hold</h1>");
         assertThat(Reports.of(List.of(Samples.holding())).render(Format.HTML))
                 .contains("<h1 class=\"holds\">ToyOneThirdRule holds</h1>");
     }

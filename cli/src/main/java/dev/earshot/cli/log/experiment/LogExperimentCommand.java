@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "experiment",
         description = {
-            "Run the log in virtual time with each PROTOCOL, and compare it with the default, SlotPaxos.",
+            "Run the log in virtual time with each ALGORITHM, and compare it with the default, SlotPaxos.",
             "The same seed gives the same figures. docs/formats/experiment.md explains delays, losses and loads."
         })
 public final class LogExperimentCommand implements Command {
@@ -55,7 +55,7 @@ public final class LogExperimentCommand implements Command {
     @Mixin
     Help help = new Help();
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A .java file, a class of yours, or a name from the catalogue.")
+    @Parameters(paramLabel = "ALGORITHM", description = "A .java file, a class of yours, or a name from the catalogue.")
     List<String> names = new ArrayList<>();
 
     @Mixin
@@ -115,7 +115,7 @@ public final class LogExperimentCommand implements Command {
             names = "--runs",
             paramLabel = "COUNT",
             converter = OptionValues.Positive.class,
-            description = "How many runs of each protocol; intervals need 6 (default: 10).")
+            description = "How many runs of each algorithm; intervals need 6 (default: 10).")
     int runs = 10;
 
     @Option(
@@ -152,14 +152,14 @@ public final class LogExperimentCommand implements Command {
         LogExperimentResults results = new LogExperimentResults(likes);
         Optional<String> refuted = measure(console, conditions, protocols, results);
         if (refuted.isPresent()) {
-            console.out().println("REFUTED: " + refuted.get() + "; verify the protocol to see why");
+            console.out().println("REFUTED: " + refuted.get() + "; verify the algorithm to see why");
             return Exit.REFUTED;
         }
         console.out()
                 .println(Words.count(n, "member") + ", delay " + delay + ", loss " + loss + ", sync " + sync + ", load "
                         + load + "; " + Words.count(runs, "run") + " from seed " + seed + "\n");
         Screen.print(console, results.table());
-        List<List<String>> paths = new ArrayList<>(List.of(List.of("protocol", "fast paths")));
+        List<List<String>> paths = new ArrayList<>(List.of(List.of("algorithm", "fast paths")));
         protocols.forEach(
                 (name, protocol) -> paths.add(List.of(name, protocol.paths().toString())));
         Screen.print(console, "\n" + Table.of(paths));
@@ -265,7 +265,7 @@ public final class LogExperimentCommand implements Command {
         Protocol<?> any = Protocols.make(Protocols.find("LastVoting", ClassPath.empty()), Map.of());
         Experiment experiment = Experiment.of(
                 List.of(
-                        line("PROTOCOL", Key.PROTOCOL, any.name()),
+                        line("ALGORITHM", Key.PROTOCOL, any.name()),
                         line("--n", Key.N, Integer.toString(n)),
                         line("--delay", Key.DELAY, delay),
                         line("--loss", Key.LOSS, loss),

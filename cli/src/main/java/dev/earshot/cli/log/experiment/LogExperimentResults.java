@@ -47,7 +47,7 @@ final class LogExperimentResults {
     /** Throughput and latencies are over all commands of all runs; the other figures are medians of the runs. */
     String table() {
         List<List<String>> rows = new ArrayList<>(
-                List.of(List.of("", "protocol", "estimate", "95 % interval", "ratio", "with equal paths")));
+                List.of(List.of("", "algorithm", "estimate", "95 % interval", "ratio", "with equal paths")));
         List<PooledLatencies> pools =
                 runs.values().stream().map(LogExperimentResults::pool).toList();
         addRows(

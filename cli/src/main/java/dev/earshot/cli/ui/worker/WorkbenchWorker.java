@@ -159,7 +159,7 @@ public final class WorkbenchWorker {
         }
         String message = ProtocolException.message(thrown);
         return new Failed(
-                "the protocol's code threw " + thrown.getClass().getName() + (message == null ? "" : ": " + message)
+                "the algorithm's code threw " + thrown.getClass().getName() + (message == null ? "" : ": " + message)
                         + place,
                 true);
     }
@@ -168,7 +168,7 @@ public final class WorkbenchWorker {
         for (StackTraceElement[] stack : Thread.getAllStackTraces().values()) {
             if (Stream.of(stack).anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName()))) {
                 send(new Failed(
-                        "the protocol's code ended the process" + place(stack) + "; let it throw instead", true));
+                        "the algorithm's code ended the process" + place(stack) + "; let it throw instead", true));
             }
         }
     }

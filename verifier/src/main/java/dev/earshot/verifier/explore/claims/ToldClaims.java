@@ -88,8 +88,8 @@ public final class ToldClaims<P extends RoundProcess<?, ?>> {
     public List<String> gaps() {
         List<String> gaps = new ArrayList<>();
         if (byName.values().stream().anyMatch(claim -> !ToldResults.hasEveryChoice(claim, n))) {
-            gaps.add("where many processes have no result, each one alone and all together were told it, and no other"
-                    + " sets of them");
+            gaps.add("where many processes have no result, each one alone and all together took the forwarded"
+                    + " decision, and no other sets of them");
         }
         if (!byName.isEmpty()) {
             telling.results().gap().ifPresent(gaps::add);

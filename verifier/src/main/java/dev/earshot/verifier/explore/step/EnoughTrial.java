@@ -205,7 +205,8 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     private void requireUnchanged(ProcessHost<P> host) {
         if (!StateKey.of(protocol.fields().values(host.process())).equals(StateKey.of(locals.values(key[3])))) {
-            throw new ProtocolException(where() + " changed the state; enough reads the state, only update changes it");
+            throw new ProtocolException(
+                    where() + " changed the state; enough() reads the state, only" + " update changes it");
         }
     }
 

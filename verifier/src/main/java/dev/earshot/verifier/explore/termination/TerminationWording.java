@@ -85,7 +85,8 @@ public final class TerminationWording {
                                 + searched.text(whereItStarts())
                                 + (trial instanceof Trial.Open ? "; that is not proved for all n" : ""));
         if (mayBeTold && !(trial instanceof Trial.Proved)) {
-            evidence.add("that is about the results that processes compute; a told result may still break the goal");
+            evidence.add("that is about the results that processes compute; a forwarded decision may still"
+                    + " break the goal");
         }
         List<String> edits = new ArrayList<>();
         if (areTooFew) {
@@ -292,8 +293,8 @@ public final class TerminationWording {
             evidence.add("the model allows the coordinators of this run, but a running group takes turns from p0 on");
         }
         if (lasso.protocol().filter(it -> mayBeTold(it, lasso, block.crashed())).isPresent()) {
-            evidence.add(
-                    "a live process has a result, which a running group would tell the others; the rounds alone do not");
+            evidence.add("a live process has a result, which a running group would forward to the others; the rounds"
+                    + " alone do not");
         }
         return evidence;
     }

@@ -51,12 +51,13 @@ final class ResultNotes {
 
     private ReportNotes ofToldResults(List<? extends Claim<?>> required, List<String> restated) {
         return ReportNotes.of(note(telling.excepted(), "is claimed", "are claimed").stream()
-                        .map(it -> it + " only of results that processes compute themselves, and not of told ones")
+                        .map(it -> it + " only of results that processes compute themselves, and not of"
+                                + " forwarded decisions")
                         .toList())
                 .and(singleResultNote(required, restated))
                 .andSelfChecks(inferredNote())
                 .andSelfChecks(note(restated, "is proved", "are proved").stream()
-                        .map(it -> it + " of told results too, where all processes are in the same round")
+                        .map(it -> it + " of forwarded decisions too, where all processes are in the same round")
                         .toList());
     }
 
@@ -69,7 +70,7 @@ final class ResultNotes {
 
     private String harmNote(List<String> unproved) {
         Telling.Harm harm = telling.harm().orElseThrow();
-        return "a process that lags is not told the result, since that would break \"" + harm.claim() + "\": "
+        return "no decision is forwarded to a process that lags, since that would break \"" + harm.claim() + "\": "
                 + harm.example() + ". Add spec.forbidTelling() to confirm that. If only computed results are meant, add"
                 + " spec.allowTelling(" + quoted(unproved.isEmpty() ? List.of(harm.claim()) : unproved)
                 + ") after the claims";
@@ -83,8 +84,8 @@ final class ResultNotes {
         List<String> resting =
                 names(claims, claim -> restated.contains(claim.name()) && !ToldResults.isUnaffected(claim));
         return note(resting, "is proved", "are proved").stream()
-                .map(it -> it + " of told results only given \"agreement\", \"irrevocability\", which this report"
-                        + " does not prove")
+                .map(it -> it + " of forwarded decisions only given \"agreement\", \"irrevocability\", which this"
+                        + " report does not prove")
                 .toList();
     }
 
@@ -105,8 +106,8 @@ final class ResultNotes {
 
     private Optional<String> liarsNote() {
         return telling.isStated() && !telling.isForbidden()
-                ? Optional.of("no result is told in spite of allowTelling(), since a liar could forge one; each process"
-                        + " computes its own result, and the statement can go")
+                ? Optional.of("no decision is forwarded in spite of allowTelling(), since a Byzantine process could"
+                        + " forge one; each process computes its own result, and the statement can go")
                 : Optional.empty();
     }
 
@@ -119,9 +120,9 @@ final class ResultNotes {
                         && !telling.isAmongLiars()
                         && !telling.mightHappen()
                 ? Optional.of(
-                        "a process that lags is not told the result, since that would bypass your output() with its"
-                                + " conditions and fields; add spec.allowTelling() if any process may take the output of another,"
-                                + " or spec.forbidTelling() to confirm that none may")
+                        "no decision is forwarded to a process that lags, since that would bypass your output() with"
+                                + " its conditions and fields; add spec.allowTelling() if any process may take the"
+                                + " output of another, or spec.forbidTelling() to confirm that none may")
                 : Optional.empty();
     }
 
@@ -132,8 +133,8 @@ final class ResultNotes {
                 .filter(any -> proved.stream()
                         .anyMatch(name -> ResultPremises.comparesOutputs(problem.protocol(), onOutputs, name)))
                 .filter(it -> it.implyIrrevocability(proved::contains) && it.implyAgreement(proved::contains))
-                .map(any -> "the claims imply agreement and irrevocability, but do not use Consensus, so a process"
-                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                .map(any -> "the claims imply agreement and irrevocability, but do not use Consensus, so no decision"
+                        + " is forwarded to a process that lags; add spec.allowTelling() to forward it, or"
                         + " spec.forbidTelling() to confirm that");
     }
 

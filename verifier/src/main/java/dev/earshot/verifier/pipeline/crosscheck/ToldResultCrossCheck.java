@@ -22,7 +22,7 @@ final class ToldResultCrossCheck implements CrossCheck {
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
         Optional<String> obstacle = proofs.provedIfTold().isEmpty()
-                ? Optional.of("no claim is proved of told results")
+                ? Optional.of("no claim is proved of forwarded decisions")
                 : proofs.claims().obstacleToRuns(services.scheduler());
         return obstacle.map(CheckResult::skipped)
                 .orElseGet(() -> CheckResult.of(stored(proofs.problem(), proofs).gaps()));

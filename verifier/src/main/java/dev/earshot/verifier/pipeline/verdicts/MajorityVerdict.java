@@ -92,7 +92,8 @@ final class MajorityVerdict {
     /** The relations say what the code does only if no operation overflows, and that may rest on the invariants. */
     private Verdict ofProof() {
         if (problem.protocol().isAltered()) {
-            return unknown("messages may be altered, so a liar could deny that it has taken part", REMOVAL);
+            return unknown(
+                    "messages may be altered, so a Byzantine process could deny that it has taken part", REMOVAL);
         }
         if (AllowedGroups.of(problem, services).smallest().isEmpty()) {
             return unknown("the proof may be vacuous: no group was found that the constraints allow", "");

@@ -193,8 +193,9 @@ final class ResultVerdicts {
                         && readsResults(claim.name())
                         && !ConsensusClaims.isIrrevocability(claim));
         String why =
-                ": the specification of the class itself expects no liars, so a process that lags may be told a lie";
-        String hint = "assume the liars in the class, or " + forbidding();
+                ": the specification of the class itself expects no Byzantine processes, so a process that lags may"
+                        + " take a forged decision";
+        String hint = "assume the Byzantine processes in the class, or " + forbidding();
         List<ClaimReport> claims = lockstep.claims().stream()
                 .map(claim -> unproved.contains(claim.name()) ? withheld(claim, why, hint) : claim)
                 .toList();
@@ -246,20 +247,21 @@ final class ResultVerdicts {
                 ? withheld(
                         claim,
                         ": it reads " + laggingRead.get()
-                                + " beside a result, and a process that is told while it lags has the state of an earlier round",
+                                + " beside a result, and a process that takes a forwarded decision while it lags has"
+                                + " the state of an earlier round",
                         statements)
                 : withheld(
                         claim,
                         "",
-                        "if no told result can break it, state as an invariant what holds of all processes once one has"
-                                + " an output; otherwise " + statements);
+                        "if no forwarded decision can break it, state as an invariant what holds of all processes once"
+                                + " one has an output; otherwise " + statements);
     }
 
     private static ClaimReport withheld(ClaimReport claim, String detail, String hint) {
         String premise = claim.verdict() instanceof Verdict.Given given ? "given " + quoted(given.claims()) + ", " : "";
         Verdict unknown = new Verdict.Unknown(
-                premise + "it is proved of the results that processes compute, but not of one that a process is told"
-                        + " by another" + detail,
+                premise + "it is proved of the results that processes compute, but not of a forwarded decision"
+                        + detail,
                 Optional.empty(),
                 "",
                 hint);

@@ -143,9 +143,9 @@ class LaggingClaimsTest {
         assertThat(open).containsOnlyKeys(causes.keySet());
         open.forEach((claim, verdict) -> assertThat(verdict.why())
                 .as(claim)
-                .isEqualTo("it is proved of the results that processes compute, but not of one that a process is told"
-                        + " by another: it reads " + causes.get(claim) + " beside a result, and a process that is told"
-                        + " while it lags has the state of an earlier round"));
+                .isEqualTo("it is proved of the results that processes compute, but not of a forwarded"
+                        + " decision: it reads " + causes.get(claim) + " beside a result, and a process that takes a"
+                        + " forwarded decision while it lags has the state of an earlier round"));
         String[] exempt = Pattern.compile("\"([^\"]+)\"")
                 .matcher(open.values().iterator().next().hint())
                 .results()

@@ -33,10 +33,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the verdicts on lock-step runs say of first outputs and of told results. */
 @Tag("medium")
 class ResultVerdictsTest {
-    private static final String STRENGTHEN = "if no told result can break it, state as an invariant what holds of all"
-            + " processes once one has an output; otherwise ";
+    private static final String STRENGTHEN = "if no forwarded decision can break it, state as an invariant what holds"
+            + " of all processes once one has an output; otherwise ";
 
-    private static final String SOME_RUN = ": with the inputs [0-9,]+ it is false once p[0-9] is told the result [0-9]";
+    private static final String SOME_RUN =
+            ": with the inputs [0-9,]+ it is false once p[0-9] takes the forwarded" + " decision [0-9]";
 
     /** Puts out 7 once it has heard anybody, unless that is more than its budget, which may grow. */
     static final class Budget extends RoundProcess<Integer, Integer> {
@@ -216,8 +217,8 @@ class ResultVerdictsTest {
             assertThat(claim.name()).isEqualTo(LIMIT);
             Verdict.Unknown unknown = (Verdict.Unknown) claim.verdict();
             assertThat(unknown.why())
-                    .matches("it is proved of the results that processes compute, but not of one that a process is told"
-                            + " by another" + example);
+                    .matches("it is proved of the results that processes compute, but not of a forwarded" + " decision"
+                            + example);
             assertThat(unknown.hint())
                     .isEqualTo((example.isEmpty() ? STRENGTHEN : "")
                             + "state spec.forbidTelling(); or, if only computed results are meant, name the claim in"
@@ -233,9 +234,8 @@ class ResultVerdictsTest {
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report)).isEmpty();
         assertThat(report.notes())
-                .contains(
-                        "\"a decision has two thirds behind it\", \"validity\" are proved of told results too, where all"
-                                + " processes are in the same round");
+                .contains("\"a decision has two thirds behind it\", \"validity\" are proved of forwarded decisions too,"
+                        + " where all processes are in the same round");
     }
 
     @Test
@@ -244,8 +244,8 @@ class ResultVerdictsTest {
 
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report))
-                .containsExactly("a process that lags is not told the result, since that would break \"" + LIMIT
-                        + "\": with the inputs 2,0,2,2 it is false once p1 is told the result 2. Add"
+                .containsExactly("no decision is forwarded to a process that lags, since that would break \"" + LIMIT
+                        + "\": with the inputs 2,0,2,2 it is false once p1 takes the forwarded decision 2. Add"
                         + " spec.forbidTelling() to confirm that. If only computed results are meant, add"
                         + " spec.allowTelling(\"" + LIMIT + "\") after the claims");
     }
@@ -277,10 +277,11 @@ class ResultVerdictsTest {
         assertThat(notes(forbidden)).isEmpty();
         assertThat(notes(excepted))
                 .containsExactly("\"" + LIMIT
-                        + "\" is claimed only of results that processes compute themselves, and not of told ones");
+                        + "\" is claimed only of results that processes compute themselves, and not of"
+                        + " forwarded decisions");
         assertThat(ClosingSentence.of(excepted).orElseThrow())
-                .endsWith("; told results need not satisfy \"" + LIMIT + '"');
-        assertThat(ClosingSentence.of(forbidden).orElseThrow()).doesNotContain("told results");
+                .endsWith("; forwarded decisions need not satisfy \"" + LIMIT + '"');
+        assertThat(ClosingSentence.of(forbidden).orElseThrow()).doesNotContain("forwarded decisions");
     }
 
     private static Protocol<Budget> budget(Specification<Budget> claim) {
@@ -351,9 +352,9 @@ class ResultVerdictsTest {
         assertThat(silent.telling().mightHappen()).isFalse();
         assertThat(report.exitCode()).isZero();
         assertThat(notes(report))
-                .containsExactly("a process that lags is not told the result, since that would bypass your output()"
-                        + " with its conditions and fields; add spec.allowTelling() if any process may take the output"
-                        + " of another, or spec.forbidTelling() to confirm that none may");
+                .containsExactly("no decision is forwarded to a process that lags, since that would bypass your"
+                        + " output() with its conditions and fields; add spec.allowTelling() if any process may take"
+                        + " the output of another, or spec.forbidTelling() to confirm that none may");
         assertThat(notes(verify(budget(claims)))).isEmpty();
     }
 
@@ -394,7 +395,8 @@ class ResultVerdictsTest {
                         .isInstanceOfSatisfying(Verdict.Unknown.class, unknown -> {
                             assertThat(unknown.why())
                                     .endsWith(
-                                            " a process that is told while it lags has the state of an earlier round");
+                                            " a process that takes a forwarded decision while it lags has the state of"
+                                                    + " an earlier round");
                             assertThat(unknown.hint())
                                     .startsWith(
                                             "state spec.forbidTelling(); or, if only computed results are meant, name the claims in spec.allowTelling(")
@@ -630,7 +632,7 @@ class ResultVerdictsTest {
                         Verdict.Unknown.class,
                         unknown -> assertThat(unknown.why())
                                 .startsWith("given \"limits match\", it is proved of the results that"
-                                        + " processes compute, but not of one that a process is told"));
+                                        + " processes compute, but not of a forwarded decision"));
     }
 
     @Test
@@ -702,8 +704,8 @@ class ResultVerdictsTest {
         Report then = verify(advised);
 
         assertThat(notes(report))
-                .containsExactly("the claims imply agreement and irrevocability, but do not use Consensus, so a process"
-                        + " that lags is not told the result; add spec.allowTelling() to tell it, or"
+                .containsExactly("the claims imply agreement and irrevocability, but do not use Consensus, so no"
+                        + " decision is forwarded to a process that lags; add spec.allowTelling() to forward it, or"
                         + " spec.forbidTelling() to confirm that");
         assertThat(then.exitCode()).isZero();
         assertThat(notes(then)).isEmpty();
@@ -733,8 +735,8 @@ class ResultVerdictsTest {
 
         assertThat(open(report))
                 .allSatisfy(claim -> assertThat(((Verdict.Unknown) claim.verdict()).why())
-                        .endsWith("the specification of the class itself expects no liars, so a process that lags may"
-                                + " be told a lie"))
+                        .endsWith("the specification of the class itself expects no Byzantine processes, so a process"
+                                + " that lags may take a forged decision"))
                 .extracting(ClaimReport::name)
                 .containsExactly("nobody decides false", "agreement");
         assertThat(verdict(report, "irrevocability")).isInstanceOf(Verdict.Proved.class);
@@ -756,8 +758,8 @@ class ResultVerdictsTest {
 
         assertThat(notes(report))
                 .containsExactly(
-                        "\"no two\" is proved of told results only given \"agreement\", \"irrevocability\", which"
-                                + " this report does not prove");
+                        "\"no two\" is proved of forwarded decisions only given \"agreement\", \"irrevocability\","
+                                + " which this report does not prove");
     }
 
     @Test
@@ -780,7 +782,7 @@ class ResultVerdictsTest {
         }));
 
         assertThat(notes(report))
-                .contains("no result is told in spite of allowTelling(), since a liar could forge one; each process"
-                        + " computes its own result, and the statement can go");
+                .contains("no decision is forwarded in spite of allowTelling(), since a Byzantine process could forge"
+                        + " one; each process computes its own result, and the statement can go");
     }
 }

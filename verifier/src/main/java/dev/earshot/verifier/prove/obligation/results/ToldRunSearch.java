@@ -53,7 +53,7 @@ public final class ToldRunSearch<P extends RoundProcess<?, ?>> {
             tried += instance.isPresent() ? 1 : 0;
         }
         if (tried == 0) {
-            gaps.add("no small group was found in which to try told results");
+            gaps.add("no small group was found in which to try forwarded decisions");
         }
         return Optional.empty();
     }
@@ -72,7 +72,7 @@ public final class ToldRunSearch<P extends RoundProcess<?, ?>> {
     private List<Schedule> schedules(Protocol<P> instance, int n, int values) {
         List<Schedule> schedules = new ArrayList<>();
         if (!instance.inputs().isKnown()) {
-            gaps.add("told results were not tried on runs, since no input values are known");
+            gaps.add("forwarded decisions were not tried on runs, since no input values are known");
             return schedules;
         }
         try {
@@ -86,7 +86,7 @@ public final class ToldRunSearch<P extends RoundProcess<?, ?>> {
             if (!(e.getCause() instanceof CannotSample)) {
                 throw e;
             }
-            gaps.add("told results were not tried on runs of " + n + " processes with " + values + " values: "
+            gaps.add("forwarded decisions were not tried on runs of " + n + " processes with " + values + " values: "
                     + e.getMessage());
         }
         return schedules;

@@ -512,7 +512,7 @@ class ResultProofsTest {
         assertThat(runsAgainst(protocol)).allSatisfy(found -> {
             Violation violation = found.orElseThrow().violation().orElseThrow();
             assertThat(violation.claim()).startsWith(CLAIM);
-            assertThat(violation.falsePart()).matches("false once p.* told the result .*");
+            assertThat(violation.falsePart()).matches("false once p.* the forwarded decision .*");
             assertThat(Trace.execute(protocol, found.get().schedule(), violation.claim())
                             .violation())
                     .isPresent();
@@ -719,8 +719,8 @@ class ResultProofsTest {
 
         assertThat(found).isNotInstanceOf(Exploration.Refuted.class);
         assertThat(found.summary().notes())
-                .anyMatch(
-                        note -> note.startsWith("\"the claim\" was not checked on told results: that takes a copy of"));
+                .anyMatch(note -> note.startsWith(
+                        "\"the claim\" was not checked on forwarded decisions: that" + " takes a copy of"));
     }
 
     private static Protocol<Buyer> covered(boolean grantsAll, Class<?> after) {
