@@ -38,7 +38,7 @@ record EarlyClosingExample(int n, String text) {
                     q -> holds(structure, Vocabulary.HEARD, p, q) && !holds(structure, Vocabulary.SAFELY_HEARD, p, q));
             boolean isAltered = structure.functions().contains(Vocabulary.SAFELY_HEARD) && !altered.equals("{}");
             if (!heard.equals(live)) {
-                early.add("p" + p + " has enough on hearing " + heard
+                early.add("p" + p + " meets its progress condition on hearing " + heard
                         + (isAltered ? " with " + altered + " altered" : ""));
             }
         });

@@ -142,7 +142,7 @@ class EarlyClosingCheckTest {
                         it -> assertThat(it.text())
                                 .matches(
                                         "enough\\(\\) of round Spread can close it too early: with n=2 and no crash, .*"
-                                                + "p(.) has enough on hearing \\{p\\1}; the round then misses \"uniform\", and \"all ring or none\" is false.*"));
+                                                + "p(.) meets its progress condition on hearing \\{p\\1}; the round then misses \"uniform\", and \"all ring or none\" is false.*"));
     }
 
     @Tag("medium")
@@ -226,7 +226,7 @@ class EarlyClosingCheckTest {
         assertThat(warm.details().liveness()).isEqualTo(cold.details().liveness());
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile))
-                    .anySatisfy(file -> assertThat(file).content().contains("has enough on hearing"));
+                    .anySatisfy(file -> assertThat(file).content().contains("meets its progress condition on hearing"));
         }
     }
 
