@@ -165,6 +165,28 @@ class MeasuredWindowTest {
         assertExit(2, ran);
     }
 
+    /** An instance takes at least 1.2 s, so the second and last one is under way from then until 2.4 s or later. */
+    @Test
+    void a_crash_after_the_last_proposal_is_too_late_for_run_as_for_a_study() {
+        Ran ran = Ran.in(
+                folder,
+                "run",
+                "LastVoting",
+                "--n=3",
+                "--delay=300ms",
+                "--timeout=5s",
+                "--instances=2",
+                "--in-flight=1",
+                "--crash=p2@2300ms");
+        Ran study = study("n=3; delay=300ms; timeout=5s; instances=2; crash=p2@2300ms")
+                .run("--out", "e");
+
+        assertThat(ran.out()).contains("undecided: the last instance began by ", "too early for 'crash: p2@2300ms'");
+        assertThat(study.out()).contains("too early for 'crash: p2@2300ms'");
+        assertExit(2, ran);
+        assertExit(2, study);
+    }
+
     @ParameterizedTest
     @CsvSource({"simulate", "run"})
     void they_refuse_a_warm_up_since_they_have_none(String command) {

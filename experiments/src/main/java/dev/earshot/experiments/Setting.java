@@ -119,11 +119,6 @@ public final class Setting {
         return texts.get(Key.ENGINE).equals("processes");
     }
 
-    /** Whether its runs are known not to affect each other. */
-    public boolean sharesNothing() {
-        return protocol().sharesNothing();
-    }
-
     /** How long one instance may wait. */
     public Duration limit() {
         return workload.limit();

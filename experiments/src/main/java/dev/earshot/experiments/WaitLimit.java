@@ -1,5 +1,7 @@
 package dev.earshot.experiments;
 
+import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,6 +15,11 @@ public record WaitLimit(long nanos, long countedFrom) {
     /** When an instance that was proposed at this time has waited too long. */
     public long deadline(long proposed) {
         return sum(Math.max(countedFrom, proposed), nanos);
+    }
+
+    /** The limit with another length, counted from the same time. */
+    public WaitLimit with(UnaryOperator<Duration> length) {
+        return new WaitLimit(length.apply(Duration.ofNanos(nanos)).toNanos(), countedFrom);
     }
 
     /** The sum of two times, or the latest time that there is. */

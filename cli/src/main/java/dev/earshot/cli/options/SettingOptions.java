@@ -78,14 +78,19 @@ public final class SettingOptions {
         return EnumSet.complementOf(ELSEWHERE);
     }
 
-    /** The single setting that the options describe; reports all errors otherwise. */
+    /**
+     * The single setting that the options describe; reports all errors otherwise.
+     *
+     * @param others the keys that the command sets itself
+     */
     public static Setting setting(
             CommandSpec spec,
             Console console,
             ProtocolOptions protocol,
             Protocol<?> algorithm,
             int n,
-            boolean synchronous) {
+            boolean synchronous,
+            List<SettingLine> others) {
         List<SettingLine> entries = new ArrayList<>();
         entries.add(entry(Key.PROTOCOL, algorithm.name()));
         entries.add(entry(Key.N, "" + n));
@@ -99,6 +104,7 @@ public final class SettingOptions {
             }
             entries.add(entry(key, text));
         }
+        entries.addAll(others);
         ClassPath classes = protocol.classPath.get(console);
         classes.checkClassesIn(entries);
         Models models = new Models(classes.loader(), console.directory());

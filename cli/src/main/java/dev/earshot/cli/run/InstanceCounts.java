@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /** Sums the outcomes of a run's instances as they end, on any thread. */
-final class InstanceCounts extends InstanceTotals {
+class InstanceCounts extends InstanceTotals {
     private Decisions<Object> first;
     private BrokenRun broken;
     private ProcessFailure failure;
@@ -35,12 +35,12 @@ final class InstanceCounts extends InstanceTotals {
     private int begun;
 
     /** An instance has begun. */
-    synchronized void begin() {
+    public synchronized void begin() {
         begun++;
     }
 
     /** An instance has ended, with the one or with the other. */
-    synchronized void add(Decisions<Object> decisions, Throwable thrown) {
+    public synchronized void add(Decisions<Object> decisions, Throwable thrown) {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         if (cause instanceof ClaimBrokenException claim) {
             broken = broken == null ? claim.run() : broken;
@@ -54,7 +54,7 @@ final class InstanceCounts extends InstanceTotals {
     }
 
     /** An instance had no decisions. */
-    synchronized void unfinished(RunRecord record) {
+    public synchronized void unfinished(RunRecord record) {
         // the one that got furthest shows most
         if (unfinished == null || record.rounds() > unfinished.rounds()) {
             unfinished = record;
@@ -155,11 +155,6 @@ final class InstanceCounts extends InstanceTotals {
     /** What all did in the first instance in which the code of a round threw. */
     synchronized Optional<RunRecord> failing() {
         return Optional.ofNullable(failing).flatMap(Decisions::record);
-    }
-
-    /** What nobody expected: a bug, or that the code of a claim threw. */
-    synchronized Optional<Throwable> unexpected() {
-        return Optional.ofNullable(unexpected);
     }
 
     /** Nobody has watched the claims; this says what was looked at instead. */

@@ -40,7 +40,7 @@ class InstanceTotals {
         }
     }
 
-    synchronized void addLooked(Looked more) {
+    public synchronized void addLooked(Looked more) {
         looked = looked.plus(more);
     }
 

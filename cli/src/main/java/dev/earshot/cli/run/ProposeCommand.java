@@ -126,7 +126,7 @@ public final class ProposeCommand extends Question {
                             values,
                             instances,
                             Math.min(inFlight, group.mostInstances()),
-                            proposed -> longest.toNanos(),
+                            longest,
                             () -> isInterrupted() || results.different != null)
                     .run(tally, console);
             results.over = true;

@@ -3,21 +3,18 @@ package dev.earshot.cli.run;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.runtime.akka.Decisions;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongUnaryOperator;
 
 /**
- * Proposes instances to a group, a bounded number at the same time.
+ * Proposes instances to a deployed group, a bounded number at the same time.
  *
- * @param deadline when to give up, given when the oldest open instance was proposed; in nanoseconds since the start
+ * @param limit after how long to give up
  * @param stop whether to end now, as if the limit were reached
  */
 record Proposer(
@@ -25,7 +22,7 @@ record Proposer(
         List<Object> inputs,
         int instances,
         int inFlight,
-        LongUnaryOperator deadline,
+        Duration limit,
         BooleanSupplier stop) {
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -34,13 +31,9 @@ record Proposer(
         Semaphore places = new Semaphore(inFlight);
         long start = console.clock().getAsLong();
         int proposed = 0;
-        // when the open instances were proposed, by their numbers
-        ConcurrentNavigableMap<Integer, Long> open = new ConcurrentSkipListMap<>();
         try (ProgressBar progress = new ProgressBar(console, "instances", instances)) {
             while (!tally.isOver() && !stop.getAsBoolean()) {
-                long now = console.clock().getAsLong() - start;
-                Map.Entry<Integer, Long> oldest = open.firstEntry();
-                if (now >= deadline.applyAsLong(oldest == null ? now : oldest.getValue())) {
+                if (console.clock().getAsLong() - start >= limit.toNanos()) {
                     return;
                 }
                 boolean all = proposed == instances;
@@ -48,8 +41,7 @@ record Proposer(
                     if (all) {
                         return;
                     }
-                    int number = proposed++;
-                    open.put(number, console.clock().getAsLong() - start);
+                    proposed++;
                     tally.begin();
                     group.apply(inputs).whenComplete((decisions, thrown) -> {
                         try {
@@ -57,7 +49,6 @@ record Proposer(
                         } catch (Throwable unreadable) {
                             tally.fail(unreadable);
                         } finally {
-                            open.remove(number);
                             places.release();
                         }
                     });

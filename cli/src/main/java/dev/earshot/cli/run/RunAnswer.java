@@ -10,6 +10,7 @@ import dev.earshot.cli.report.ObservedRunVerdicts;
 import dev.earshot.experiments.report.RuntimeHelp;
 import dev.earshot.experiments.report.SidelinedLines;
 import dev.earshot.experiments.report.ToldResults;
+import dev.earshot.experiments.run.RealRun;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
@@ -84,7 +85,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         }
         unreached.ifPresent(line -> text.append("  undecided: ").append(line).append('\n'));
         if (tally.isStuck()) {
-            text.append("  a process was still running its code " + RunCommand.PATIENCE.toSeconds()
+            text.append("  a process was still running its code " + RealRun.PATIENCE.toSeconds()
                     + " s after it was told to stop; check for an endless loop\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));

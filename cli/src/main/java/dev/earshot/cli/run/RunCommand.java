@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Debugger;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
@@ -15,29 +16,26 @@ import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.RunOptions;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.experiments.Key;
 import dev.earshot.experiments.Setting;
-import dev.earshot.experiments.WaitLimit;
-import dev.earshot.experiments.processes.ProcessGroup;
-import dev.earshot.experiments.run.FaultyGroup;
-import dev.earshot.runtime.akka.ClaimBrokenException;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.run.RealRun;
+import dev.earshot.experiments.run.RunWatcher;
 import dev.earshot.runtime.akka.Decisions;
-import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.output.ProtocolOutput;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongUnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -51,9 +49,6 @@ import picocli.CommandLine.Option;
 public final class RunCommand extends Question {
     /** What one instance takes at one process, with its record and its messages. */
     private static final int BYTES_IN_FLIGHT = 4_000;
-
-    /** How long processes may take to end what they do when they are told to stop. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @Mixin
     ProtocolOptions protocol;
@@ -115,26 +110,55 @@ public final class RunCommand extends Question {
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
         options.takePlaces(console);
-        return run(
-                console,
-                algorithm,
-                SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous));
+        return run(console, algorithm, setting(console, algorithm));
+    }
+
+    /** The options are a study of one setting. */
+    private Setting setting(Console console, Protocol<?> algorithm) {
+        List<SettingLine> keys = new ArrayList<>(List.of(
+                line("--processes", Key.ENGINE, processes ? "processes" : "akka"),
+                line("--instances", Key.INSTANCES, String.valueOf(instances)),
+                line("--in-flight", Key.LOAD, "window(" + inFlight + ")")));
+        if (processes) {
+            keys.add(line("--processes", Key.SUSPECT_AFTER, Key.SUSPECT_AFTER.byDefault()));
+        }
+        return SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous, keys);
+    }
+
+    private static SettingLine line(String option, Key key, String value) {
+        return SettingLine.of(option, key.word(), List.of(value));
     }
 
     private <P extends RoundProcess<?, ?>> Answer run(Console console, Protocol<P> algorithm, Setting setting)
             throws InterruptedException {
         List<Object> values = options.values(algorithm, group.n);
         long start = console.clock().getAsLong();
-        InstanceCounts tally = new InstanceCounts();
-        long length =
-                processes ? onProcesses(console, setting, values, tally) : inThisJvm(console, setting, values, tally);
-        long nanos = processes ? length : console.clock().getAsLong() - start;
-        tally.unexpected().ifPresent(bug -> {
-            if (bug instanceof ProtocolException claim) {
-                throw claim;
-            }
-            throw new IllegalStateException("a run failed", bug);
-        });
+        if (options.synchronous && !processes) {
+            rehearse(setting);
+        }
+        ProgressBar progress = new ProgressBar(console, "instances", instances);
+        Watching tally = new Watching(values, progress);
+        RealRun.Watched run;
+        // what other JVMs print is shown from their records
+        Runnable undo = processes ? () -> {} : ProtocolOutput.divertRuns(prints(console)::print);
+        try (progress) {
+            run = RealRun.watch(setting, seed, console.clock(), tally);
+        } finally {
+            undo.run();
+        }
+        long nanos = processes ? run.nanos() : console.clock().getAsLong() - start;
+        tally.down(PidSet.of(run.down().toArray(Pid[]::new)));
+        if (run.isStuck()) {
+            tally.stuck();
+        }
+        if (processes) {
+            run.down()
+                    .forEach(
+                            p -> console.err()
+                                    .println(
+                                            "note: " + p
+                                                    + " was killed and was not back when the run ended, so nobody waited for its results"));
+        }
         return answer(
                 console,
                 algorithm,
@@ -146,92 +170,43 @@ public final class RunCommand extends Question {
                         nanos,
                         processes ? "on " + Words.count(group.n, "JVM") : "on Akka",
                         tally.whyUndecided(setting),
-                        tally.decided() < instances
-                                ? Optional.empty()
-                                : UnmetEvent.line(setting::value, setting.traces(), List.of(length))));
+                        tally.decided() < instances ? Optional.empty() : UnmetEvent.line(setting, run)));
     }
 
-    private static LongUnaryOperator deadline(Setting setting) {
-        long nanos = Debugger.lifted(setting.limit()).toNanos();
-        return new WaitLimit(nanos, setting.parameters().limit().countedFrom())::deadline;
-    }
-
-    /** Gives how long the instances took, without the start of the JVMs. */
-    private long onProcesses(Console console, Setting setting, List<Object> values, InstanceCounts tally)
-            throws InterruptedException {
-        try (ProcessGroup jvms = ProcessGroup.start(
-                setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), Collections.nCopies(3, values))) {
-            jvms.begin();
-            long start = console.clock().getAsLong();
-            new Proposer(jvms::propose, values, instances, inFlight, deadline(setting), this::isInterrupted)
-                    .run(new InstanceCounts(), console);
-            long nanos = console.clock().getAsLong() - start;
-            List<Pid> down = jvms.down();
-            tally.down(PidSet.of(down.toArray(Pid[]::new)));
-            down.forEach(p -> console.err()
-                    .println("note: " + p
-                            + " was killed and was not back when the run ended, so nobody waited for its results"));
-            jvms.examine(it -> {
-                tally.begin();
-                it.record().filter(record -> it.decisions().isEmpty()).ifPresent(tally::unfinished);
-                tally.addLooked(it.looked());
-                it.broken()
-                        .ifPresentOrElse(
-                                run -> tally.add(null, new ClaimBrokenException(run)),
-                                () -> it.decisions().ifPresent(decisions -> tally.add(decisions, null)));
-            });
-            if (jvms.isStuck()) {
-                tally.stuck();
-            }
-            return nanos;
-        }
-    }
-
-    /** Gives how long the instances took, from when the faults began. */
-    private long inThisJvm(Console console, Setting setting, List<Object> values, InstanceCounts tally)
-            throws InterruptedException {
-        if (options.synchronous) {
-            Runnable undo = ProtocolOutput.divertRuns(ProtocolOutput.NOWHERE);
-            try {
-                FaultyGroup.rehearse(setting, seed);
-            } finally {
-                undo.run();
-            }
-        }
-        FaultyGroup faulty = FaultyGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight));
-        Runnable undo = ProtocolOutput.divertRuns(prints(console)::print);
-        long length;
+    /** Class loading delays a JVM's first messages, and a synchronous algorithm mistakes that for crashes. */
+    private void rehearse(Setting setting) throws InterruptedException {
+        Runnable undo = ProtocolOutput.divertRuns(ProtocolOutput.NOWHERE);
         try {
-            long start = console.clock().getAsLong();
-            faulty.begin();
-            // a process whose code threw may be waited for without end
-            new Proposer(
-                            faulty.group()::propose,
-                            values,
-                            instances,
-                            inFlight,
-                            deadline(setting),
-                            () -> isInterrupted() || faulty.group().hasFailed())
-                    .run(tally, console);
-            length = console.clock().getAsLong() - start;
+            RealRun.rehearse(setting.parameters(), seed);
         } finally {
-            stop(faulty, tally);
             undo.run();
         }
-        tally.down(faulty.crashed());
-        // when it has stopped all has been looked at
-        tally.addLooked(faulty.group().looked());
-        return length;
     }
 
-    /** Stops the group, or leaves it to the end of this process where code of a round does not terminate. */
-    private static void stop(FaultyGroup faulty, InstanceCounts tally) throws InterruptedException {
-        Thread stopping = new Thread(faulty::close, "earshot-stopping");
-        stopping.setDaemon(true);
-        stopping.start();
-        stopping.join(Debugger.lifted(PATIENCE).toMillis());
-        if (stopping.isAlive()) {
-            tally.stuck();
+    /** Sums the instances of the run, and ends it when one has failed. */
+    private final class Watching extends InstanceCounts implements RunWatcher {
+        private final List<Object> inputs;
+        private final ProgressBar progress;
+
+        Watching(List<Object> inputs, ProgressBar progress) {
+            this.inputs = inputs;
+            this.progress = progress;
+        }
+
+        @Override
+        public List<Object> inputs() {
+            return inputs;
+        }
+
+        @Override
+        public Duration allowed(Duration limit) {
+            return Debugger.lifted(limit);
+        }
+
+        @Override
+        public boolean stopsAfter(int ended) {
+            progress.done(ended);
+            return isOver() || isInterrupted();
         }
     }
 

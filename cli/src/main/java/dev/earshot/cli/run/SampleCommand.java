@@ -269,7 +269,7 @@ public final class SampleCommand extends Question implements Shardable {
             if (workers.isGiven()) {
                 try (RemoteWorkers remote = workers.connect(console)) {
                     return remote.sample(
-                            SettingOptions.setting(spec, console, protocol, algorithm, group.n, true),
+                            SettingOptions.setting(spec, console, protocol, algorithm, group.n, true, List.of()),
                             sampler,
                             runs,
                             goOn);

@@ -23,6 +23,7 @@ import dev.earshot.cli.shard.ShardedSeries;
 import dev.earshot.cli.shard.StoredAlgorithm;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.RunQueue;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.experiments.stall.StallDiagnosis;
 import dev.earshot.experiments.worker.RemoteWorkers;
@@ -142,7 +143,7 @@ public final class SimulateCommand extends Question implements Shardable {
     }
 
     private Setting setting(Console console, Protocol<?> algorithm) {
-        return SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous);
+        return SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous, List.of());
     }
 
     /** The figures are those of the shards. Only the code that made them repeats the runs that the answer shows. */
@@ -185,14 +186,14 @@ public final class SimulateCommand extends Question implements Shardable {
                 return found.alone(protocol);
             }
             Simulated<P> one = new Simulated<>(algorithm, found.found().worst().inputs(), seed);
-            one.add(one.maker(found.setting()).run(0, () -> false));
+            one.add(one.run(found.setting(), 0, () -> false));
             return found.around(answer(console, found.setting(), one), protocol);
         }
         Optional<Shard> shard = sharding.shard(spec);
         Optional<ShardSet> shards = sharding.merged();
         if (shard.isPresent() || shards.isPresent()) {
             try (SimulatedRunSeries<P> series =
-                    new SimulatedRunSeries<>(setting, all, runs, threads(setting), this::isInterrupted)) {
+                    new SimulatedRunSeries<>(setting, all, runs, threads(), this::isInterrupted)) {
                 if (shard.isPresent()) {
                     return ShardedSeries.run(
                             console, SimulatedRunSeries.study(spec, setting), shard.get(), options.folder, series);
@@ -211,7 +212,7 @@ public final class SimulateCommand extends Question implements Shardable {
         if (number < 0 || all.failing().isPresent() || isInterrupted()) {
             return List.of();
         }
-        SingleInstance<P> run = number == 0 ? all.first() : all.maker(setting).run(number, this::isInterrupted);
+        SingleInstance<P> run = number == 0 ? all.first() : all.run(setting, number, this::isInterrupted);
         RunRecord record = run.episode().record();
         return StallDiagnosis.of(all.protocol(), setting, record, StallDiagnosis.live(record));
     }
@@ -241,12 +242,10 @@ public final class SimulateCommand extends Question implements Shardable {
 
     /** Adds runs until there are this many, or one fails. */
     private <P extends RoundProcess<?, ?>> void simulateHere(
-            Setting setting, Simulated<P> all, int end, ProgressBar progress) {
-        int count = end - all.runs() > 1 ? threads(setting) : 1;
-        try (ParallelRuns<P> ahead =
-                new ParallelRuns<>(all.maker(setting), all.runs(), end, count, this::isInterrupted)) {
+            Setting setting, Simulated<P> all, int end, ProgressBar progress) throws InterruptedException {
+        try (RunQueue<Simulated.Made<P>> ahead = all.queue(setting, all.runs(), end, threads(), this::isInterrupted)) {
             while (all.runs() < end && all.failing().isEmpty() && !isInterrupted()) {
-                ParallelRuns.Made<P> run = ahead.next();
+                Simulated.Made<P> run = ahead.next();
                 if (!run.cutShort() || run.brief().decided().isPresent()) {
                     all.add(run);
                 }
@@ -255,11 +254,7 @@ public final class SimulateCommand extends Question implements Shardable {
         }
     }
 
-    /** Runs that may share state are made one after the other, since they could otherwise depend on the threads. */
-    private int threads(Setting setting) {
-        if (!setting.sharesNothing()) {
-            return 1;
-        }
+    private int threads() {
         return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
     }
 

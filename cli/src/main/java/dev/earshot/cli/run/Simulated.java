@@ -1,14 +1,29 @@
 package dev.earshot.cli.run;
 
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.run.RunQueue;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** The summed outcomes of the simulated runs of one setting; runs that are the same to the operator are not kept. */
 final class Simulated<P extends RoundProcess<?, ?>> extends SimulatedTotals {
+    /**
+     * A run.
+     *
+     * @param whole null unless it is run 0 or failing, which are the ones that are shown
+     * @param cutShort whether an interruption may have ended it
+     */
+    record Made<P extends RoundProcess<?, ?>>(SingleInstance.Brief brief, SingleInstance<P> whole, boolean cutShort) {
+        boolean isFailing() {
+            return whole != null && whole.isFailing();
+        }
+    }
+
     private final Protocol<P> protocol;
     private final List<Object> inputs;
     private final long seed;
@@ -28,7 +43,7 @@ final class Simulated<P extends RoundProcess<?, ?>> extends SimulatedTotals {
         add(instance.brief());
     }
 
-    void add(ParallelRuns.Made<P> run) {
+    void add(Made<P> run) {
         if (run.whole() == null) {
             add(run.brief());
         } else {
@@ -36,9 +51,23 @@ final class Simulated<P extends RoundProcess<?, ?>> extends SimulatedTotals {
         }
     }
 
-    /** Makes its runs in the setting; they are numbered from 0. */
-    ParallelRuns.Maker<P> maker(Setting setting) {
-        return (number, stop) -> SingleInstance.run(setting, protocol, seed + number, inputs, stop);
+    /** Makes one of its runs in the setting; they are numbered from 0. */
+    SingleInstance<P> run(Setting setting, int number, BooleanSupplier stop) {
+        return SingleInstance.run(setting, protocol, seed + number, inputs, stop);
+    }
+
+    /** The grid of this one setting, with the runs from {@code from} to {@code end - 1}. */
+    RunQueue<Made<P>> queue(Setting setting, int from, int end, int threads, BooleanSupplier interrupted) {
+        RunQueue<Made<P>> queue = new RunQueue<>(RunQueue.threadsFor(List.of(setting), Math.min(threads, end - from)));
+        queue.add(IntStream.range(from, end)
+                .<RunQueue.Task<Made<P>>>mapToObj(number -> isAbandoned -> {
+                    SingleInstance<P> run =
+                            run(setting, number, () -> isAbandoned.getAsBoolean() || interrupted.getAsBoolean());
+                    return new Made<>(
+                            run.brief(), number == 0 || run.isFailing() ? run : null, interrupted.getAsBoolean());
+                })
+                .iterator());
+        return queue;
     }
 
     Protocol<P> protocol() {

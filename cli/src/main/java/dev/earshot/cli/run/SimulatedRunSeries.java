@@ -7,6 +7,7 @@ import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.SettingText;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.outcome.ResultOriginsColumns;
+import dev.earshot.experiments.run.RunQueue;
 import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.experiments.run.SingleInstance.Brief;
 import dev.earshot.runtime.monitor.Looked;
@@ -45,7 +46,7 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     private final int threads;
     private final BooleanSupplier interrupted;
     /** Null until a stretch is made. The stretches before one end follow each other without gaps. */
-    private @Nullable ParallelRuns<P> ahead;
+    private @Nullable RunQueue<Simulated.Made<P>> ahead;
 
     private int aheadEnd;
 
@@ -73,7 +74,7 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
     }
 
     private SingleInstance<P> run(int run) {
-        SingleInstance<P> instance = sum.maker(setting).run(run, interrupted);
+        SingleInstance<P> instance = sum.run(setting, run, interrupted);
         requireUninterrupted();
         return instance;
     }
@@ -89,7 +90,7 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
         if (ahead == null || end != aheadEnd) {
             close();
             aheadEnd = end;
-            ahead = new ParallelRuns<>(sum.maker(setting), first, end, threads, interrupted);
+            ahead = sum.queue(setting, first, end, threads, interrupted);
         }
         // the answer shows the first run of all, so the merge repeats it, and it stands alone
         int most = first == 0 ? 1 : Math.min(STRETCH, end - first);
@@ -106,11 +107,14 @@ final class SimulatedRunSeries<P extends RoundProcess<?, ?>> implements RunSerie
         return new Stretch(runs.size(), figures(runs), false);
     }
 
-    private Optional<Brief> nextUnlessFailing(ParallelRuns<P> runs) {
+    private Optional<Brief> nextUnlessFailing(RunQueue<Simulated.Made<P>> runs) {
         try {
-            ParallelRuns.Made<P> run = runs.next();
+            Simulated.Made<P> run = runs.next();
             requireUninterrupted();
             return run.isFailing() ? Optional.empty() : Optional.of(run.brief());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("nothing is merged");
         } catch (CancellationException e) {
             throw e;
         } catch (RuntimeException e) {

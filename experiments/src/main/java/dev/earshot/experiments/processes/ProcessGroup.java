@@ -222,12 +222,7 @@ public final class ProcessGroup implements AutoCloseable {
         }
     }
 
-    /** Starts an instance with the inputs of p0, p1, … For one thread. */
-    public CompletionStage<Decisions<Object>> propose(List<Object> inputs) {
-        return proposeWatching(inputs, () -> {});
-    }
-
-    /** The same, and calls back for the result of each process, on another thread. */
+    /** Starts an instance with the inputs of p0, p1, …, and calls back for each result on another thread. For one thread. */
     public CompletionStage<Decisions<Object>> proposeWatching(List<Object> inputs, Runnable onResult) {
         CompletableFuture<Decisions<Object>> decisions = client.proposeWatching(
                         first + proposed.size(), inputs, onResult)

@@ -5,7 +5,7 @@ import dev.earshot.runtime.model.MessageMeter;
 
 /** How many messages were sent, how many of them were signals and notices, and how many came after or before their rounds. */
 public record Traffic(long posted, long signals, long notices, long late, long early) {
-    static final Traffic NONE = new Traffic(0, 0, 0, 0, 0);
+    public static final Traffic NONE = new Traffic(0, 0, 0, 0, 0);
 
     /** Of these counts. */
     public static Traffic of(MessageMeter meter, Counters.Counts counts) {

@@ -62,10 +62,7 @@ public record Shortfall(String what, String remedy) {
                 isCutOff |= run.get(Metric.CUT_OFF) > 0 || (!run.isFinished() && !hadTheWholeLimit(run));
             }
             storesWindows = !Double.isNaN(run.get(Metric.WINDOW_END));
-            windows.add(
-                    storesWindows
-                            ? new MeasuredWindow(run.get(Metric.WINDOW_START), run.get(Metric.WINDOW_END))
-                            : estimatedWindow(run));
+            windows.add(storesWindows ? run.window() : estimatedWindow(run));
         }
 
         /** Of a run up to 0.10.0. Its window is taken to start with the first proposal after the warm-up. */

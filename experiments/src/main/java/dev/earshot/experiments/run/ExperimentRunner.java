@@ -5,7 +5,6 @@ import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.StoppingRule;
 import dev.earshot.runtime.monitor.BrokenRun;
-import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
@@ -17,12 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /**
  * Runs an experiment into a folder, resuming where an earlier attempt was stopped. Neither the results nor the set of
@@ -70,6 +63,11 @@ public final class ExperimentRunner {
     public interface Simulator {
         /** What {@link #simulated} gives. */
         Measurements run(Setting setting, long seed) throws InterruptedException;
+
+        /** How many of these threads may ask for runs of the settings at a time. */
+        default int threadsFor(List<Setting> settings, int wanted) {
+            return RunQueue.threadsFor(settings, wanted);
+        }
     }
 
     /** Receives the progress of a sweep. */
@@ -195,25 +193,23 @@ public final class ExperimentRunner {
     }
 
     private void together(int threads, Progress progress) throws InterruptedException {
-        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
-        try {
-            CompletionService<Run> service = new ExecutorCompletionService<>(pool);
+        try (RunQueue<Run> queue = new RunQueue<>(simulator.threadsFor(experiment.settings(), threads))) {
             int pending = 0;
             for (Setting setting : experiment.settings()) {
-                pending += submitted(more(setting), service);
+                pending += queued(more(setting), queue);
             }
             int earlier = total - pending;
             while (pending > 0) {
-                pending += submitted(kept(result(service.take())), service) - 1;
+                pending += queued(kept(queue.next()), queue) - 1;
                 progress.at(total - pending, total, earlier);
             }
-        } finally {
-            pool.shutdownNow();
         }
     }
 
-    private int submitted(List<Task> tasks, CompletionService<Run> service) {
-        tasks.forEach(task -> service.submit(() -> run(task.setting(), task.repetition())));
+    private int queued(List<Task> tasks, RunQueue<Run> queue) {
+        queue.add(tasks.stream()
+                .<RunQueue.Task<Run>>map(task -> isAbandoned -> run(task.setting(), task.repetition()))
+                .iterator());
         return tasks.size();
     }
 
@@ -222,17 +218,6 @@ public final class ExperimentRunner {
         results.add(run);
         Setting setting = experiment.settings().get(run.setting());
         return ++done[setting.index()] == wanted[setting.index()] ? more(setting) : List.of();
-    }
-
-    private static <T> T result(Future<T> task) throws InterruptedException {
-        try {
-            return task.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException thrown) {
-                throw thrown;
-            }
-            throw new IllegalStateException("a run could not be run", e.getCause());
-        }
     }
 
     /** Further runs of the setting, as long as all asked for so far are there already. */
@@ -302,7 +287,7 @@ public final class ExperimentRunner {
                 run.rowsTo(rows::add);
             }
             boolean cold = !setting.isOnProcesses() && warmUp.isFirst(setting);
-            Measurements measured = (setting.isOnProcesses() ? run.onProcesses(setting, seed) : run.run())
+            Measurements measured = run.of(setting, seed)
                     .set(Metric.COLD, cold ? 1 : 0)
                     .traits(setting.traits())
                     .rows(rows);

@@ -2,12 +2,12 @@ package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.DrawnFaults;
 import dev.earshot.experiments.Parameters;
-import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.processes.IncidentTimer;
 import dev.earshot.runtime.akka.Group;
 import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Operated;
+import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A recorded and watched group on Akka, with the faults of one setting. */
-public final class FaultyGroup implements AutoCloseable {
+final class FaultyGroup {
     private final Group<Object, Object> group;
     private final DrawnFaults drawn;
     private final AtomicReference<PidSet> crashed = new AtomicReference<>(PidSet.empty());
@@ -35,51 +35,30 @@ public final class FaultyGroup implements AutoCloseable {
                 .start();
     }
 
-    /**
-     * Starts a group.
-     *
-     * @param seed the seed of coins and random faults
-     * @param mostInstances that are live at a process, as in {@link
-     *     dev.earshot.runtime.akka.GroupBuilder#mostInstances}
-     * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
-     */
-    public static FaultyGroup start(Setting setting, long seed, int mostInstances) {
-        return new FaultyGroup(
-                setting.parameters(), setting.parameters().draw(seed), Faults.seeded(seed), seed, mostInstances);
-    }
-
-    /**
-     * Runs the setting briefly to load the code, and discards the result. Class loading delays a JVM's first messages,
-     * and a synchronous algorithm mistakes that for crashes.
-     *
-     * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
-     */
-    public static void rehearse(Setting setting, long seed) throws InterruptedException {
-        RealRun.rehearse(setting.parameters(), seed);
-    }
-
     /** The group. */
-    public Group<Object, Object> group() {
+    Group<Object, Object> group() {
         return group;
     }
 
     /** Starts injecting the planned faults, each at its time. Faults due at time 0 have happened when this returns. */
-    public void begin() {
+    void begin() {
         Target target = new Target(group, crashed);
         drawn.incidents().stream().filter(incident -> incident.at() == 0).forEach(incident -> incident.on(target));
         new IncidentTimer(drawn, operator, (incident, index) -> incident.on(target)).start();
     }
 
     /** The processes that have crashed so far. Without journals, they are lost to the instances of that time. */
-    public PidSet crashed() {
+    PidSet crashed() {
         return crashed.get();
     }
 
-    /** Stops the group. */
-    @Override
-    public void close() {
+    /** Stops the group; false if code of a round does not terminate, which is left to the end of this JVM. */
+    boolean stopsWithin(Duration patience) throws InterruptedException {
         operator.shutdownNow();
-        group.close();
+        Thread stopping = Daemons.named("earshot-stopping").newThread(group::close);
+        stopping.start();
+        stopping.join(patience.toMillis());
+        return !stopping.isAlive();
     }
 
     /** The group as a target of fault injection. */

@@ -1,6 +1,7 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.Key;
+import dev.earshot.experiments.MeasuredWindow;
 import dev.earshot.experiments.SettingTraits;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.outcome.ResultOriginsColumns;
@@ -209,6 +210,11 @@ public final class Measurements {
     /** How many instances the run was to have, with a warm-up that came before these. */
     public double planned(double instances) {
         return instances + (Double.isNaN(get(Metric.WARM_UP)) ? 0 : get(Metric.WARM_UP));
+    }
+
+    /** In which its events are measured; not a number for a run up to 0.10.0. */
+    public MeasuredWindow window() {
+        return new MeasuredWindow(get(Metric.WINDOW_START), get(Metric.WINDOW_END));
     }
 
     /** The value. */

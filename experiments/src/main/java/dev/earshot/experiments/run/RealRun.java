@@ -1,8 +1,11 @@
 package dev.earshot.experiments.run;
 
 import dev.earshot.experiments.DrawnFaults;
+import dev.earshot.experiments.MeasuredWindow;
 import dev.earshot.experiments.Parameters;
 import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.WaitLimit;
+import dev.earshot.experiments.outcome.InstanceEnd;
 import dev.earshot.experiments.outcome.ResultOrigins;
 import dev.earshot.experiments.processes.ProcessGroup;
 import dev.earshot.experiments.processes.Traffic;
@@ -21,8 +24,10 @@ import dev.earshot.runtime.monitor.RoundTally;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.monitor.UnfinishedRun;
+import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -54,7 +59,19 @@ import java.util.function.LongSupplier;
  * arrive at a bad moment would not count (G. Tene, "How not to measure latency", 2013, calls that coordinated
  * omission).
  */
-final class RealRun {
+public final class RealRun {
+    /** How long the processes of a watched run may take to end what they do when they are told to stop. */
+    public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /**
+     * How a watched run has ended.
+     *
+     * @param nanos from when its faults began until it proposed and awaited no more
+     * @param down the processes that had crashed then
+     * @param isStuck whether code of a round did not terminate
+     */
+    public record Watched(long nanos, MeasuredWindow window, List<Pid> down, boolean isStuck) {}
+
     /** An instance, counted from 1, and when it was due. */
     private record Due(long number, long at) {}
 
@@ -77,10 +94,18 @@ final class RealRun {
     /** New JVMs run this many instances before anything is measured. */
     private static final int WARM_UP = 300;
 
+    /** Or this many, if somebody waits to see the run. */
+    private static final int WATCHED_WARM_UP = 3;
+
+    /** So often a run asks whether it is to end. */
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private static final long REHEARSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Parameters parameters;
     private final LongSupplier clock;
+    private final Optional<RunWatcher> watcher;
+    private final WaitLimit limit;
     private final SplittableRandom random;
     private final RunTotals totals;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -97,6 +122,9 @@ final class RealRun {
     private final long change;
     private BrokenRun broken;
     private List<Pid> down = List.of();
+    private List<Pid> crashed = List.of();
+    private boolean isStuck;
+    private long length;
     private final MessageMeter meter;
     private volatile long start;
     /** When the next instance is due, where they arrive with a rate. */
@@ -113,7 +141,13 @@ final class RealRun {
 
     /** @param clock the time in nanoseconds, from any origin; called by several threads */
     RealRun(Parameters parameters, long seed, LongSupplier clock) {
+        this(parameters, seed, clock, Optional.empty());
+    }
+
+    private RealRun(Parameters parameters, long seed, LongSupplier clock, Optional<RunWatcher> watcher) {
         this.parameters = parameters;
+        this.watcher = watcher;
+        this.limit = watcher.map(it -> parameters.limit().with(it::allowed)).orElse(parameters.limit());
         this.totals = new RunTotals(parameters, this::now);
         this.clock = clock;
         this.random = new SplittableRandom(seed);
@@ -126,8 +160,20 @@ final class RealRun {
         this.change = drawn.change();
     }
 
+    /**
+     * Makes the run that a study of the setting makes with this seed, for a watcher.
+     *
+     * @throws dev.earshot.runtime.core.RefusedException if the algorithm cannot be run like this
+     */
+    public static Watched watch(Setting setting, long seed, LongSupplier clock, RunWatcher watcher)
+            throws InterruptedException {
+        RealRun run = new RealRun(setting.parameters(), seed, clock, Optional.of(watcher));
+        MeasuredWindow window = run.of(setting, seed).window();
+        return new Watched(run.length, window, setting.isOnProcesses() ? run.down : run.crashed, run.isStuck);
+    }
+
     /** Runs the setting for a second at most, to have code loaded and compiled. */
-    static void rehearse(Parameters parameters, long seed) throws InterruptedException {
+    public static void rehearse(Parameters parameters, long seed) throws InterruptedException {
         RealRun run = new RealRun(parameters.brief(), seed);
         run.givenUpAt = REHEARSAL_NANOS;
         run.run();
@@ -146,18 +192,35 @@ final class RealRun {
     }
 
     private int mostOpen() {
-        return Math.max(GroupBuilder.MOST_INSTANCES, parameters.design().mostInstances(parameters.instances()));
+        Parameters.Load load = parameters.load();
+        boolean isBounded = load.steps().isEmpty() && parameters.design().end() == InstanceEnd.ALL;
+        int instances = parameters.design().mostInstances(parameters.instances());
+        return Math.max(GroupBuilder.MOST_INSTANCES, isBounded ? Math.min(load.window(), instances) : instances);
+    }
+
+    /** On the engine of the setting. */
+    Measurements of(Setting setting, long seed) throws InterruptedException {
+        return setting.isOnProcesses() ? onProcesses(setting, seed) : run();
     }
 
     Measurements run() throws InterruptedException {
         List<ProcessStatus> status;
-        try (FaultyGroup faulty = new FaultyGroup(parameters, drawn, faults, coins, mostOpen())) {
-            Group<Object, Object> group = faulty.group();
+        FaultyGroup faulty = new FaultyGroup(parameters, drawn, faults, coins, mostOpen());
+        Group<Object, Object> group = faulty.group();
+        try {
             start = clock.getAsLong();
             faulty.begin();
             propose(group::proposeWatching, group::hasFailed, this::close);
-            status = group.status().toCompletableFuture().join();
+            // a watcher needs no counts, and a process that is stuck gives none
+            status = watcher.isPresent()
+                    ? List.of()
+                    : group.status().toCompletableFuture().join();
+        } finally {
+            isStuck =
+                    !faulty.stopsWithin(watcher.map(it -> it.allowed(PATIENCE)).orElse(TimeoutPolicy.LONGEST));
         }
+        crashed = faulty.crashed().stream().toList();
+        watcher.ifPresent(it -> it.addLooked(group.looked()));
         // where the code of a process threw and others waited for it, that is told when they have stopped
         for (Event event = events.poll(); event != null; event = events.poll()) {
             if (event instanceof Finished end) {
@@ -165,38 +228,35 @@ final class RealRun {
             }
         }
 
-        Counters.Counts counts = status.stream()
+        return measured(status.stream()
                 .map(ProcessStatus::counts)
                 .reduce(Counters.Counts::plus)
-                .orElseThrow();
-        return measured(Traffic.of(meter, counts));
+                .map(counts -> Traffic.of(meter, counts))
+                .orElse(Traffic.NONE));
     }
 
     /**
      * With a JVM for each process. Instances are judged when all have been killed, since their records are read then.
      */
-    Measurements onProcesses(Setting setting, long seed) throws InterruptedException {
-        try (ProcessGroup group = ProcessGroup.start(
-                setting,
-                seed,
-                mostOpen(),
-                Collections.nCopies(
-                        WARM_UP,
-                        ProposedInputs.of(
-                                parameters.protocol(),
-                                parameters.n(),
-                                parameters.inputs(),
-                                new SplittableRandom(seed))))) {
+    private Measurements onProcesses(Setting setting, long seed) throws InterruptedException {
+        List<List<Object>> warmUp = Collections.nCopies(
+                watcher.isPresent() ? WATCHED_WARM_UP : WARM_UP, inputs(new SplittableRandom(seed)));
+        try (ProcessGroup group = ProcessGroup.start(setting, seed, mostOpen(), warmUp)) {
             group.begin();
             start = clock.getAsLong();
             Map<Long, Finished> ended = new HashMap<>();
-            propose(
-                    group::proposeWatching,
-                    group::hasFailed,
-                    end -> ended.put(end.decisions().instance(), end));
+            propose(group::proposeWatching, group::hasFailed, end -> {
+                if (end.decisions() != null) {
+                    ended.put(end.decisions().instance(), end);
+                }
+            });
             down = group.down();
             Iterator<Due> dues = List.copyOf(open).iterator();
-            return measured(group.examine(it -> {
+            Traffic traffic = group.examine(it -> {
+                watcher.ifPresent(shown -> {
+                    it.record().filter(record -> it.decisions().isEmpty()).ifPresent(shown::unfinished);
+                    shown.addLooked(it.looked());
+                });
                 Due due = dues.next();
                 long at = it.decisions()
                         .map(Decisions::instance)
@@ -208,8 +268,15 @@ final class RealRun {
                                 run -> close(new Finished(due, at, null, new ClaimBrokenException(run))),
                                 () -> it.decisions()
                                         .ifPresent(decisions -> close(new Finished(due, at, decisions, null))));
-            }));
+            });
+            isStuck = group.isStuck();
+            return measured(traffic);
         }
+    }
+
+    private List<Object> inputs(SplittableRandom from) {
+        return watcher.map(RunWatcher::inputs)
+                .orElseGet(() -> ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), from));
     }
 
     private Measurements measured(Traffic traffic) {
@@ -242,7 +309,11 @@ final class RealRun {
             long deadline = deadline(
                     !inWindow.isEmpty() ? inWindow.iterator().next().at() : more ? nextProposal : lastProposal);
             // if this thread has stalled, an instance may have ended in time without its knowing
-            if ((ended == proposed && !more) || (now >= deadline && events.isEmpty()) || failed.getAsBoolean()) {
+            boolean isOver = (ended == proposed && !more) || (now >= deadline && events.isEmpty());
+            if (isOver
+                    || failed.getAsBoolean()
+                    || (watcher.isPresent() && watcher.get().stopsAfter(ended))) {
+                length = now;
                 givenUpAt = deadline;
                 totals.endsAt(deadline);
                 return;
@@ -254,7 +325,7 @@ final class RealRun {
                 continue;
             }
             long until = Math.min(deadline, room ? arrival : parameters.load().nextStep(now));
-            Event next = events.poll(until - now, TimeUnit.NANOSECONDS);
+            Event next = events.poll(Math.min(until - now, POLL_NANOS), TimeUnit.NANOSECONDS);
             if (next instanceof Finished end) {
                 ended++;
                 ends.accept(end);
@@ -266,7 +337,7 @@ final class RealRun {
     }
 
     private long deadline(long proposedAt) {
-        return Math.min(givenUpAt, parameters.limit().deadline(proposedAt));
+        return Math.min(givenUpAt, limit.deadline(proposedAt));
     }
 
     private boolean isLate(Finished end) {
@@ -295,8 +366,9 @@ final class RealRun {
     private Due proposeOne(Proposals group, long at) {
         lastProposal = at;
         Due due = new Due(totals.propose(at), at);
-        List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
+        List<Object> inputs = inputs(random);
         open.add(due);
+        watcher.ifPresent(RunWatcher::begin);
         AtomicInteger results = new AtomicInteger();
         group.propose(inputs, () -> hasResult(due, results.incrementAndGet()))
                 .whenComplete((decisions, thrown) -> events.add(new Finished(due, now(), decisions, thrown)));
@@ -325,7 +397,7 @@ final class RealRun {
         if (thrown instanceof ClaimBrokenException claim) {
             broken(claim.run());
         } else if (!(thrown instanceof NobodyLeftException)) {
-            throw new IllegalStateException("an instance failed in a study", thrown);
+            throw new IllegalStateException("an instance failed", thrown);
         }
     }
 
@@ -353,6 +425,7 @@ final class RealRun {
     /** What ended after the limit, or was stopped, stays open. */
     private void close(Finished end) {
         Throwable thrown = cause(end.thrown());
+        watcher.ifPresent(it -> it.add(end.decisions(), thrown));
         if (thrown instanceof UnfinishedRun unfinished) {
             countedOpen.add(end.due());
             count(end.due(), ResultOrigins.of(unfinished), unfinished.record());
@@ -396,6 +469,10 @@ final class RealRun {
 
     private void count(Due due, ResultOrigins origins, RunRecord record) {
         totals.results(origins);
-        totals.looked(due.number(), RoundCounts.of(record), new RoundTally(RunFacts.of(parameters.protocol(), record)));
+        // that repeats the instance in lock-step, for figures that a watcher does not show
+        if (watcher.isEmpty()) {
+            totals.looked(
+                    due.number(), RoundCounts.of(record), new RoundTally(RunFacts.of(parameters.protocol(), record)));
+        }
     }
 }

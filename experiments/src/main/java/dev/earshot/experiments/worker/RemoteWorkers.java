@@ -140,6 +140,12 @@ public final class RemoteWorkers implements ExperimentRunner.Simulator, AutoClos
         return word;
     }
 
+    /** These threads only wait. */
+    @Override
+    public int threadsFor(List<Setting> settings, int wanted) {
+        return wanted;
+    }
+
     @Override
     public Measurements run(Setting setting, long seed) throws InterruptedException {
         return result(ask(setting, new Work.Measuring(seed)), Work.Measuring.RESULTS)
