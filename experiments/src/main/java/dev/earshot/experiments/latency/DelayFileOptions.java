@@ -243,6 +243,11 @@ final class DelayFileOptions {
         inferred.put(Name.DIRECTION, direction == Direction.ONE_WAY ? "one way" : "round trip");
     }
 
+    /** Whether the delays that were read are the halves of round trips. */
+    boolean areHalves() {
+        return direction == Direction.ROUND_TRIP;
+    }
+
     void noteColumn(ColumnLayout columns, int column) {
         if (columns.width() > 1 && column().isEmpty()) {
             inferred.put(Name.COLUMN, columns.option(column));

@@ -77,12 +77,14 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
         return measured;
     }
 
-    private static Delay delay(long[] samples, double sigma) {
-        Delay first = around(samples[0], sigma);
-        return samples.length == 1
-                ? first
-                : random ->
-                        around(samples[random.nextInt(samples.length)], sigma).nanos(random);
+    private Delay delay(long[] samples, double sigma) {
+        if (samples.length == 1) {
+            return around(samples[0], sigma);
+        }
+        Delay drawn = options.areHalves()
+                ? RoundTripSplit.ofSorted(LongStream.of(samples).sorted().toArray(), samples.length)
+                : random -> samples[random.nextInt(samples.length)];
+        return random -> around(drawn.nanos(random), sigma).nanos(random);
     }
 
     private static Delay around(long nanos, double sigma) {
