@@ -184,16 +184,22 @@ class ExperimentTest {
     }
 
     @Test
-    void a_comparison_of_a_few_runs_tells_nothing() {
-        Ran.in(folder, quick("--set", "repetitions=3", "--out", "a"));
-        Ran.in(folder, quick("--set", "repetitions=3", "--set", "delay=8ms", "--out", "b"));
+    void a_comparison_needs_as_many_runs_as_a_ranking() {
+        for (int runs = 1; runs <= 3; runs++) {
+            Study study =
+                    Study.in(folder, "protocol=LastVoting", "n=3", "rules=plain", "timeout=1s", "repetitions=" + runs);
+            study.with("delay=5ms").run("--out", "a" + runs);
+            study.with("delay=8ms").run("--out", "b" + runs);
 
-        Ran ran = Ran.in(folder, "experiment", "compare", "a", "b", "--ignore", "delay");
+            Ran ranked = study.with("delay=5ms,8ms").run("--out", "both" + runs);
+            Ran compared = Ran.in(folder, "experiment", "compare", "a" + runs, "b" + runs, "--ignore", "delay");
 
-        assertThat(ran.exit()).isEqualTo(2);
-        assertThat(ran.out())
-                .contains("cannot tell: ratio of mean 1.600 [1.600, 1.600]; about 20 runs of each are needed\n")
-                .endsWith("RESULT settings=1 regressions=0 only_first=0 only_second=0 undecided=1\n");
+            assertThat(ranked.out())
+                    .contains(runs == 1 ? "cannot tell which of delay=5ms, 8ms" : "delay=5ms; worse: 8ms");
+            assertThat(compared.out())
+                    .contains(runs == 1 ? "cannot tell: ratio of mean 1.600" : "worse: ratio of mean 1.600");
+            assertThat(compared.exit()).isEqualTo(runs == 1 ? 2 : 1);
+        }
     }
 
     @Test

@@ -174,18 +174,15 @@ public record Comparison(
         Map<Compared, Set<Criterion>> worse = new LinkedHashMap<>();
         settings.forEach(one -> worse.put(one, EnumSet.noneOf(Criterion.class)));
         List<Question> byP = questions(threshold);
-        double risk = RISK / byP.size();
         byP.removeIf(question -> OF_SINGLE_RUNS.contains(question.criterion())
                 && (goal() != Criterion.MEAN
                         || question.setting().first().onlyPooled
                         || question.setting().second().onlyPooled));
-        settings.stream()
-                .filter(one -> !hasTooFewRuns(one, risk))
-                .forEach(one -> ratios(one).forEach((criterion, ratio) -> {
-                    if (criterion != Criterion.MEDIAN && ratio.verdict(threshold) == Verdict.WORSE) {
-                        worse.get(one).add(criterion);
-                    }
-                }));
+        settings.forEach(one -> ratios(one).forEach((criterion, ratio) -> {
+            if (criterion != Criterion.MEDIAN && ratio.verdict(threshold) == Verdict.WORSE) {
+                worse.get(one).add(criterion);
+            }
+        }));
         byP.sort(Comparator.comparingDouble(Question::p));
         for (int i = 0; i < byP.size() && byP.get(i).p() <= RISK / (byP.size() - i); i++) {
             Question question = byP.get(i);
@@ -212,11 +209,10 @@ public record Comparison(
     }
 
     /**
-     * The settings that are neither worse nor as good, each with the ratio that needs more runs. To be as good, the mean
-     * must be so, and no other figure may be both significantly higher and estimated beyond the threshold.
+     * The settings that are neither worse nor as good, each with the ratio that needs more runs. As in a {@link Ranking},
+     * only the ratio of the goal can ask for them.
      */
     public Map<Compared, CostRatio> undecided(double threshold) {
-        double risk = RISK / questions(0).size();
         Set<Compared> worse = regressions(threshold).keySet();
         Map<Compared, CostRatio> open = new LinkedHashMap<>();
         for (Compared one : settings) {
@@ -224,20 +220,15 @@ public record Comparison(
                 continue;
             }
             ratios(one).forEach((criterion, ratio) -> {
-                boolean matters =
-                        criterion == goal() || !one.isPooled() || (ratio.low() > 1 && ratio.estimate() > 1 + threshold);
+                boolean matters = criterion == goal() || !one.isPooled();
                 boolean hangs =
                         !one.second().finished().suffice() && !one.second().repeats(one.first());
-                if (hasTooFewRuns(one, risk) || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
+                if (one.hasShortfall() || hangs || (matters && ratio.verdict(threshold) != Verdict.AS_GOOD)) {
                     open.putIfAbsent(one, ratio);
                 }
             });
         }
         return open;
-    }
-
-    private static boolean hasTooFewRuns(Compared one, double risk) {
-        return Difference.least(one.first().runs(), one.second().runs()) > risk || one.hasShortfall();
     }
 
     /**
@@ -248,7 +239,9 @@ public record Comparison(
         double risk = CostRatio.RISK / settings.size();
         Map<Criterion, CostRatio> ratios = goal() == Criterion.MEAN ? ofAllFigures(one, risk) : ofGoal(one, risk);
         // the same runs have other measures if the code that records them was edited
-        if (one.second().repeats(one.first()) && (goal() != Criterion.MEASURE || haveEqualGoals(one))) {
+        boolean isSame = one.second().repeats(one.first()) && (goal() != Criterion.MEASURE || haveEqualGoals(one));
+        // a single run has no interval
+        if (isSame && one.first().runs() > 1) {
             ratios.replaceAll((criterion, ratio) -> CostRatio.SAME);
         }
         return ratios;
