@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.sources.ContentHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A study finds its own files, notices when they change, and leaves a folder that can be repeated. */
@@ -115,6 +117,30 @@ class StudyFolderTest {
 
             assertThat(ran.exit()).as(ran.both()).isZero();
         }
+    }
+
+    /** Releases up to 0.10.0 accepted such a file, and copied its bytes. */
+    @ParameterizedTest
+    @CsvSource({"windows-1252, Größe für café", "windows-1251, Размер группы", "Shift_JIS, 遅延の大きさ"})
+    void a_copy_in_a_code_page_opens_its_study_and_no_other_such_file_does(String charset, String words)
+            throws IOException {
+        String text = "# " + words + "\nexperiment: " + words + "\nquestion: " + words + "?\nprotocol: LastVoting\n";
+        Path original = Files.writeString(work.resolve("s.yaml"), text);
+        Ran made = Ran.in(work, "experiment", "s.yaml", "--out", "e");
+        byte[] bytes = text.getBytes(charset);
+        Path script = work.resolve("e/repeat/run.sh");
+        Files.writeString(script, Files.readString(script).replace(ContentHash.of(original), ContentHash.of(bytes)));
+        Files.write(work.resolve("e/repeat/s.yaml"), bytes);
+        Files.write(original, bytes);
+
+        Ran opened = Ran.in(work, "experiment", "e/repeat/s.yaml", "--out", "e");
+        Ran users = Ran.in(work, "experiment", "s.yaml", "--out", "other");
+        Files.delete(work.resolve("e/summary.json"));
+        Ran unknown = Ran.in(work, "experiment", "e/repeat/s.yaml", "--out", "other");
+
+        assertThat(opened.out()).contains(words).isEqualTo(made.out());
+        assertThat(opened.exit()).isZero();
+        assertThat(List.of(users.err(), unknown.err())).allMatch(error -> error.contains("line 1 is not in UTF-8"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.sources.SourceFile;
+import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.Experiment;
 import dev.earshot.experiments.Key;
 import dev.earshot.experiments.SettingLine;
@@ -34,7 +35,7 @@ record StudyText(List<SettingLine> entries, Path folder) {
     static StudyText read(Console console, @Nullable Path file, List<String> settings) {
         List<SettingLine> entries = new ArrayList<>();
         if (file != null) {
-            for (SettingLine entry : ExperimentFile.read(console.resolve(file), file.toString())) {
+            for (SettingLine entry : entriesOf(console.resolve(file), file.toString())) {
                 boolean namesSources =
                         List.of(Key.PROTOCOL.word(), Experiment.SOURCES).contains(entry.key());
                 entries.add(namesSources ? withSourcesBeside(file, entry, console) : entry);
@@ -47,6 +48,14 @@ record StudyText(List<SettingLine> entries, Path folder) {
         settings.forEach(setting -> entries.add(entry(setting)));
         Path folder = file == null ? null : file.getParent();
         return new StudyText(entries, folder == null ? Path.of("") : folder);
+    }
+
+    private static List<SettingLine> entriesOf(Path file, String name) {
+        try {
+            return ExperimentFile.read(file, name);
+        } catch (BadExperimentException refusal) {
+            return StoredStudyCopy.read(file, name).orElseThrow(() -> refusal);
+        }
     }
 
     /** The same folder with other entries. */
