@@ -159,6 +159,11 @@ final class SynchroniserAdapter implements Synchroniser.Progress {
     }
 
     @Override
+    public boolean areEnough(PidSet live) {
+        return rounds.context.liveSets.areEnough(live);
+    }
+
+    @Override
     public boolean hasTimedOut() {
         return rounds.timer.isOverdue();
     }

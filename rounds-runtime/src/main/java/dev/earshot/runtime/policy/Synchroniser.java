@@ -22,12 +22,12 @@ public interface Synchroniser {
     /** Its part for an instance that starts, or that resumes after a crash. */
     Pacer forInstance(Progress progress);
 
-    /** On a timeout each process tells all, and rounds close when a majority wishes it: n² signals. */
+    /** On a timeout each process tells all, and rounds close when enough wish it: n² signals. */
     static Synchroniser broadcast() {
         return BroadcastPacer::new;
     }
 
-    /** On a timeout each process tells a leader, which tells all when a majority wishes it: 2n signals. */
+    /** On a timeout each process tells a leader, which tells all when enough wish it: 2n signals. */
     static Synchroniser relayed() {
         return RelayedPacer::new;
     }
@@ -70,6 +70,16 @@ public interface Synchroniser {
 
         /** Whether the algorithm has heard enough, by the {@link Closing} rule. Valid in {@link Pacer#closes}. */
         boolean hasEnough();
+
+        /**
+         * Whether these processes can do without the others. A majority always can, and fewer can if the algorithm has
+         * smaller quorums. The first answer for such a set is costly, so ask only when a round is stuck.
+         *
+         * @since 0.11.0
+         */
+        default boolean areEnough(PidSet live) {
+            return 2 * live.size() > n();
+        }
 
         /** Whether this round's timeout has expired. */
         boolean hasTimedOut();

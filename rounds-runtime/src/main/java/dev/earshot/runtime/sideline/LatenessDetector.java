@@ -93,7 +93,7 @@ final class LatenessDetector {
      * Ends a beat.
      *
      * @param asked the peers that owe answers; the others count as quick
-     * @param isCutOff whether this member hears no majority
+     * @param isCutOff whether this member hears too few processes
      * @param margin a difference up to this is not worth doing without a member
      */
     void judge(PidSet asked, boolean isCutOff, long margin, long now) {

@@ -107,7 +107,7 @@ public final class Sidelining {
      * An instance begins, which may end a beat.
      *
      * @param silent the peers that are suspected
-     * @param isCutOff whether this member hears no majority
+     * @param isCutOff whether this member hears too few processes
      * @return the peers that must be sent a batch now, for the sake of its report
      */
     public PidSet starting(PidSet silent, boolean isCutOff, long now) {

@@ -2,7 +2,13 @@ package dev.earshot.protocols.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.experiments.Experiment;
+import dev.earshot.experiments.Models;
+import dev.earshot.experiments.Setting;
+import dev.earshot.experiments.SettingLine;
+import dev.earshot.experiments.run.SingleInstance;
 import dev.earshot.protocols.Entry;
+import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.progress.LiveSets;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Spec;
@@ -11,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +72,38 @@ class EnoughLiveTest {
         assertThat(ProgressLine.smallest(7, new LiveSets(ProvedSource.protocol("Term", 7, folder), 7)::areEnough))
                 .hasSize(7)
                 .allMatch(live -> live.size() == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "broadcast, 011011000, true",
+        "relayed,   011011000, true",
+        "broadcast, 000001111, false",
+        "relayed,   000001111, false"
+    })
+    void a_synchroniser_goes_on_with_a_minority_only_if_that_is_enough(
+            String synchroniser, String bits, boolean isEnough, @TempDir Path folder) throws Exception {
+        Protocol<?> protocol = ProvedSource.protocol("SiteVoting", 9, folder);
+        String crashes = PidSet.all(9).minus(PidSet.ofBits(Long.parseLong(bits, 2))).stream()
+                .map(Object::toString)
+                .collect(Collectors.joining(" + "));
+        List<SettingLine> keys = Stream.of(
+                        "protocol=SiteVoting",
+                        "n=9",
+                        "timeout=30ms",
+                        "crash=" + crashes,
+                        "synchroniser=" + synchroniser)
+                .map(key -> key.split("=", 2))
+                .map(key -> SettingLine.of("", key[0], List.of(key[1])))
+                .toList();
+        Setting setting = Experiment.of(
+                        keys, (name, n) -> protocol, new Models(getClass().getClassLoader(), folder))
+                .onlySetting();
+
+        SingleInstance<?> run = SingleInstance.run(setting, protocol, 0, protocol.someInputs(9), () -> false);
+
+        assertThat(run.isDecided()).isEqualTo(isEnough);
+        assertThat(run.episode().record().closings(Cause.TIMEOUT) > 0).isEqualTo(isEnough);
     }
 
     /** The live members are given as bits, with p0 last. */
