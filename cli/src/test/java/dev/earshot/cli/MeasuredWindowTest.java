@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -185,6 +186,30 @@ class MeasuredWindowTest {
         assertThat(study.out()).contains("too early for 'crash: p2@2300ms'");
         assertExit(2, ran);
         assertExit(2, study);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"loss=0.1", "crash=p0@3ms", "change-at=uniform(1ms, 9ms); later-loss=0.1"})
+    void simulate_makes_the_run_that_a_study_makes_with_that_seed(String faults) throws IOException {
+        String keys = "n=3; delay=uniform(3ms, 9ms); timeout=30ms; rules=plain; " + faults;
+        study(keys).run("--out", "e");
+        List<List<String>> rows = Files.readAllLines(folder.resolve("e/runs.csv")).stream()
+                .map(row -> List.of(row.split(",(?![^(]*\\))", -1)))
+                .toList();
+
+        for (List<String> row : rows.subList(1, 5)) {
+            String seed = row.get(rows.get(0).indexOf("seed"));
+            Ran ran = Ran.in(
+                    folder,
+                    ("simulate; LastVoting; --format=json; --seed=" + seed + "; --" + keys.replace("; ", "; --"))
+                            .split("; ", -1));
+
+            assertThat(new ObjectMapper()
+                            .readTree(ran.out())
+                            .requiredAt("/simulate/decidedNanos/0")
+                            .asDouble())
+                    .isEqualTo(Double.parseDouble(row.get(rows.get(0).indexOf("latency_ns"))));
+        }
     }
 
     @ParameterizedTest
