@@ -112,22 +112,6 @@ public final class OptionValues {
         }
     }
 
-    /** A probability, from 0 to 1. */
-    public static final class Probability implements ITypeConverter<Double> {
-        @Override
-        public Double convert(String text) {
-            try {
-                double value = NamedValues.number(text);
-                if (value >= 0 && value <= 1) {
-                    return value;
-                }
-            } catch (IllegalArgumentException e) {
-                // said below, with what would be right
-            }
-            throw new TypeConversionException("'" + text + "' is not a probability, from 0 to 1, as in 0.1");
-        }
-    }
-
     /** A time span such as 20ms. */
     public static final class Span implements ITypeConverter<Duration> {
         @Override

@@ -26,21 +26,6 @@ class OptionValuesTest {
     }
 
     @Test
-    void probabilities_are_from_0_to_1() throws Exception {
-        assertThat(new OptionValues.Probability().convert("0")).isZero();
-        assertThat(new OptionValues.Probability().convert("0.25")).isEqualTo(0.25);
-        assertThat(new OptionValues.Probability().convert("1")).isEqualTo(1.0);
-        assertThat(new OptionValues.Probability().convert("10 %")).isEqualTo(0.1);
-        assertThat(new OptionValues.Probability().convert("0,5")).isEqualTo(0.5);
-        for (String text : List.of("", "NaN", "-0.1", "1.01", "101%", "1,000", "Infinity")) {
-            refused(
-                    new OptionValues.Probability(),
-                    text,
-                    "'" + text + "' is not a probability, from 0 to 1, as in 0.1");
-        }
-    }
-
-    @Test
     void counts_are_from_1_on() throws Exception {
         assertThat(new OptionValues.ProcessCount().convert("1")).isEqualTo(1);
         for (String text : List.of("", "0", "-3", "2147483648", "three", "1.0")) {

@@ -41,13 +41,9 @@ public final class Rows {
     /**
      * The names of the columns that the experiment has.
      *
+     * @param ofSingleMeasures the {@link MeasureColumns}, which end a line of layout 8
      * @param layout from 1 to {@link #LAYOUT}
      */
-    static String header(Experiment experiment, int layout) {
-        return header(experiment, "", layout);
-    }
-
-    /** The same with the {@link MeasureColumns}, which end a line of layout 8. */
     static String header(Experiment experiment, String ofSingleMeasures, int layout) {
         return header(used(experiment), arguments(experiment, GridAxis::name, layout), ofSingleMeasures, layout);
     }

@@ -295,7 +295,7 @@ class ExperimentRunnerTest {
         List<Run> few = run("protocol: ToyLastVoting\ninstances: 99\nrepetitions: 99\n", folder.resolve("few"), 1);
         List<Run> many = run("protocol: ToyLastVoting\ninstances: 100\nrepetitions: 1\n", folder.resolve("many"), 1);
 
-        assertThat(Rows.header(Toys.read("protocol: ToyLastVoting\njournal: 1ms\nwarm-up: 1ms\n"), Rows.LAYOUT)
+        assertThat(Rows.header(Toys.read("protocol: ToyLastVoting\njournal: 1ms\nwarm-up: 1ms\n"), "", Rows.LAYOUT)
                         .split(","))
                 .doesNotHaveDuplicates();
         assertThat(measured(few, 0, Metric.LATENCY_P99)).isNaN();

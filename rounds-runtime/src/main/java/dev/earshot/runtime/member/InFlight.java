@@ -27,10 +27,6 @@ final class InFlight {
     private int heapSize;
     private long added;
 
-    boolean isEmpty() {
-        return size() == 0;
-    }
-
     int size() {
         return ringSize + heapSize;
     }

@@ -167,17 +167,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
 
         /**
-         * Simulates a disk. A {@linkplain MemberMachine#flush flush} with something to store takes this long, and a
-         * tick completes it. The process handles nothing meanwhile, and a crash loses what was to be stored.
+         * Simulates a disk. A {@linkplain MemberMachine#flush flush} with something to store takes a time that is drawn
+         * when it begins, in nanoseconds, and a tick completes it. The process handles nothing meanwhile, and a crash
+         * loses what was to be stored.
          */
-        public Builder<P> syncTime(long nanos) {
-            if (nanos < 0) {
-                throw new IllegalArgumentException("a sync of " + nanos + " ns; it takes 0 ns or more");
-            }
-            return syncTime(() -> nanos);
-        }
-
-        /** The same with a time that is drawn when a sync begins, in nanoseconds. */
         public Builder<P> syncTime(LongSupplier nanos) {
             syncNanos = Objects.requireNonNull(nanos, "nanos");
             return this;

@@ -37,7 +37,7 @@ class InFlightTest {
                         .as("seed %d", seed)
                         .containsExactly(order % 7, order % 3, order, 2 * order, "m" + order);
             }
-            assertThat(delayed.isEmpty()).as("seed %d", seed).isEqualTo(twin.isEmpty());
+            assertThat(delayed.size() == 0).as("seed %d", seed).isEqualTo(twin.isEmpty());
         }
     }
 
@@ -56,7 +56,7 @@ class InFlightTest {
 
         delayed.clear();
 
-        assertThat(delayed.isEmpty()).isTrue();
+        assertThat(delayed.size()).isZero();
         assertThat(delayed.next()).isEqualTo(Long.MAX_VALUE);
     }
 }

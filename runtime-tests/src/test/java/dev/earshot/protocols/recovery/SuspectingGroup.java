@@ -48,7 +48,7 @@ final class SuspectingGroup<P extends RoundProcess<?, ?>> implements Instance<P>
             members.add(MemberMachine.builder(
                             contexts.get(p), (to, batch) -> members.get(to).receive(from, batch, now))
                     .faults(faults.from(Pid.of(p), n))
-                    .syncTime(syncMillis * MS)
+                    .syncTime(() -> syncMillis * MS)
                     .build());
         }
     }

@@ -28,10 +28,6 @@ final class Decoding {
 
     private final ComparatorRegistry comparators;
 
-    Decoding(Expect expect, int n) {
-        this(expect, n, ComparatorRegistry.STANDARD, Decoding.class.getClassLoader());
-    }
-
     Decoding(Expect expect, int n, ComparatorRegistry comparators, ClassLoader classes) {
         this.classes = classes;
         this.comparators = comparators;

@@ -92,22 +92,6 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The smallest schedule found that breaks the claim which this one breaks.
-     *
-     * @throws IllegalArgumentException if this schedule breaks none, violates the assumptions, or does not start in the
-     *     initial state
-     */
-    public Trace shrink(Schedule failing) {
-        requireFromTheStart(failing);
-        String claim = Trace.execute(protocol, failing)
-                .violation()
-                .map(Violation::claim)
-                .orElseThrow(() -> new IllegalArgumentException("nothing to shrink: the schedule of "
-                        + failing.rounds().size() + " rounds breaks no claim of " + protocol.name()));
-        return shrink(failing, claim);
-    }
-
-    /**
      * The smallest run found that breaks the claim which this one broke. If executing the run again does not break the
      * claim, the result reports that the code is not a function of its state.
      *

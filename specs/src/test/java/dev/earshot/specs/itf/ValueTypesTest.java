@@ -1,5 +1,6 @@
 package dev.earshot.specs.itf;
 
+import dev.earshot.specs.engine.values.ComparatorRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -147,7 +148,7 @@ class ValueTypesTest {
     }
 
     private static Object reread(Object value, ValueType type) {
-        return new Decoding(new Expect("a value"), 2).value(Encoding.of(value), type);
+        return new Decoding(new Expect("a value"), 2, ComparatorRegistry.STANDARD, Decoding.class.getClassLoader()).value(Encoding.of(value), type);
     }
 
     private static void assertReread(Protocol<?> protocol, int size) {

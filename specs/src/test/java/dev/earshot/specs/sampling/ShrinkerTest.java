@@ -35,7 +35,7 @@ class ShrinkerTest {
         Protocol<ToyOneThirdRule<Integer>> broken = Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3));
         Trace found = failure(Sampler.of(broken, 7).partitionEvery(0).rounds(20).values(3));
 
-        Trace shrunk = Shrinker.of(broken).shrink(found.schedule());
+        Trace shrunk = Shrinker.of(broken).shrink(found);
 
         assertThat(shrunk.violation().orElseThrow().claim())
                 .isEqualTo(found.violation().orElseThrow().claim());
@@ -51,7 +51,7 @@ class ShrinkerTest {
         Protocol<ToyUniformVoting<Integer>> broken = Protocol.of(() -> new ToyUniformVoting<Integer>(true));
         Trace found = failure(Sampler.of(broken, 4));
 
-        Trace shrunk = Shrinker.of(broken).shrink(found.schedule());
+        Trace shrunk = Shrinker.of(broken).shrink(found);
 
         assertThat(shrunk.schedule().rounds()).hasSize(2);
         assertThat(shrunk.schedule().n()).isEqualTo(2);
@@ -64,7 +64,7 @@ class ShrinkerTest {
         Protocol<ToyFloodMin> broken = Protocol.of(() -> new ToyFloodMin(2, 1));
         Trace found = failure(Sampler.of(broken, 5).values(3));
 
-        Trace shrunk = Shrinker.of(broken).shrink(found.schedule());
+        Trace shrunk = Shrinker.of(broken).shrink(found);
 
         assertThat(shrunk.schedule().rounds()).hasSize(2);
         assertThat(shrunk.schedule().n()).isEqualTo(3);
@@ -78,9 +78,9 @@ class ShrinkerTest {
         Protocol<ToyBenOr> tossing = Protocol.of(() -> new ToyBenOr(2));
 
         Trace lastVoting = Shrinker.of(coordinated)
-                .shrink(failure(Sampler.of(coordinated, 4).rounds(24)).schedule());
+                .shrink(failure(Sampler.of(coordinated, 4).rounds(24)));
         Trace benOr =
-                Shrinker.of(tossing).shrink(failure(Sampler.of(tossing, 5)).schedule());
+                Shrinker.of(tossing).shrink(failure(Sampler.of(tossing, 5)));
 
         assertThat(lastVoting.schedule().rounds()).hasSize(8);
         assertThat(lastVoting.schedule().n()).isEqualTo(3);
@@ -93,7 +93,7 @@ class ShrinkerTest {
     void nothing_left_out_of_the_result_leaves_it_failing() {
         Protocol<ToyOneThirdRule<Integer>> broken = Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 4));
         Trace shrunk = Shrinker.of(broken)
-                .shrink(failure(Sampler.of(broken, 7).runs(200_000).seed(3)).schedule());
+                .shrink(failure(Sampler.of(broken, 7).runs(200_000).seed(3)));
 
         Smaller smaller = new Smaller(shrunk.schedule(), new RoundOrder(0, 1), broken.inputs());
         String claim = shrunk.violation().orElseThrow().claim();
@@ -110,7 +110,7 @@ class ShrinkerTest {
     @Test
     void shrinking_is_deterministic() {
         Protocol<ToyBenOr> tossing = Protocol.of(() -> new ToyBenOr(2));
-        Schedule found = failure(Sampler.of(tossing, 5)).schedule();
+        Trace found = failure(Sampler.of(tossing, 5));
 
         assertThat(Shrinker.of(tossing).shrink(found))
                 .isEqualTo(Shrinker.of(tossing).shrink(found));
@@ -127,9 +127,9 @@ class ShrinkerTest {
                 List.of(),
                 List.of(HeardOfSets.complete(2)));
 
-        assertThatThrownBy(() -> Shrinker.of(right).shrink(schedule))
+        assertThatThrownBy(() -> Shrinker.of(right).shrink(schedule, "agreement"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("nothing to shrink: the schedule of 1 rounds breaks no claim of ToyOneThirdRule");
+                .hasMessage("nothing to shrink: the schedule of 1 rounds does not break \"agreement\" of ToyOneThirdRule");
     }
 
     @Test
@@ -145,7 +145,7 @@ class ShrinkerTest {
                 List.of(),
                 Optional.of(new Moment(4, PidSet.all(1), states, states)));
 
-        assertThatThrownBy(() -> Shrinker.of(protocol).shrink(schedule))
+        assertThatThrownBy(() -> Shrinker.of(protocol).shrink(schedule, "agreement"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "nothing to shrink: the schedule takes up a run in round 4; only runs from the initial state"
@@ -155,8 +155,7 @@ class ShrinkerTest {
     @Test
     void a_schedule_outside_the_assumptions_is_shrunk_only_under_another_predicate() {
         Protocol<ToyUniformVoting<Integer>> right = Protocol.of(() -> new ToyUniformVoting<Integer>());
-        Schedule outside = failure(Sampler.of(right, 4).partitionEvery(0).under(PerRound.nonEmpty()))
-                .schedule();
+        Trace outside = failure(Sampler.of(right, 4).partitionEvery(0).under(PerRound.nonEmpty()));
 
         assertThatThrownBy(() -> Shrinker.of(right).shrink(outside))
                 .isInstanceOf(IllegalArgumentException.class)

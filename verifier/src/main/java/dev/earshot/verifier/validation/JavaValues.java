@@ -189,14 +189,6 @@ public final class JavaValues {
     }
 
     /**
-     * The object at the moment in a group of n, given what the functions of the layout yield for these arguments. Its
-     * records are what their constructors make of that.
-     */
-    public static Object read(Layout layout, Values values, int n, List<Value> at, Tense moment) {
-        return new Reading(JavaValues::usual, JavaValues::record, n).read(layout, values, at, moment);
-    }
-
-    /**
      * The object at the moment, with the keys of collections from the structure.
      *
      * @param exactly whether its records hold exactly what the functions of the layout yield
@@ -214,16 +206,6 @@ public final class JavaValues {
 
     /** Makes objects of values in a group of n. */
     record Reading(Elements elements, Records records, int n, java.util.function.Function<Sort, List<Value>> domains) {
-        /** Keys of collections are looked for only among the values that every group of n has. */
-        Reading(Elements elements, Records records, int n) {
-            this(
-                    elements,
-                    records,
-                    n,
-                    sort -> CollectionConverter.domains(Structure.of(n).build(), null)
-                            .apply(sort));
-        }
-
         /** The object that there is for the arguments that the functions of the layout take. */
         Object read(Layout layout, Values values, List<Value> at, Tense moment) {
             if (layout instanceof Layout.Plain plain) {

@@ -49,10 +49,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      */
     private static final int WITH_NULL = 4;
 
-    /** How often a given case is run with a part of its states changed, and how large that part is. */
+    /** How often a given case is run again, with other values for what it leaves open. */
     private static final int VARIANTS = 8;
-
-    private static final double CHANGED = 0.15;
 
     /**
      * The effort that a random case may take on average, and at most, in the units of a meter. Large groups have a
@@ -294,8 +292,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Runs the case that the structure describes, and some in which a part of its states is random; what it leaves open
-     * is random in all of them. Only the form as read is compared.
+     * Runs the case that the structure describes several times; what it leaves open is random in each.
+     * Only the form as read is compared.
      *
      * @param round the place in the phase of the round that is stepped
      * @throws AssertionError if the two differ, which is an error of the reader; the message has the case
@@ -305,13 +303,12 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             ValidationCaseSettings common = common(forms.get(0).system());
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
-                double changed = i == 0 ? 0 : CHANGED;
                 common = compareAll(
                         List.of(this),
                         common,
                         1,
                         "a case made for a branch, seed " + number,
-                        tried -> new World(tried, new SplittableRandom(number), structure, round, changed));
+                        tried -> new World(tried, new SplittableRandom(number), structure, round));
             }
             return null;
         });

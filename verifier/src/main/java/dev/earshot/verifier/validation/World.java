@@ -58,7 +58,6 @@ final class World {
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final Optional<Live> live;
-    private final double changed;
     private final boolean isLookedAt;
     final ValueUniverse universe;
     private final Map<Integer, Integer> coordinators = new HashMap<>(8 * COORDINATORS);
@@ -88,7 +87,6 @@ final class World {
         this.meter = meter;
         this.given = Optional.empty();
         this.live = Optional.of(step);
-        this.changed = 0;
         this.isLookedAt = false;
         this.drawing = new Drawing(common.aims(), random);
         this.n = step.schedule().n();
@@ -167,17 +165,12 @@ final class World {
                 large,
                 Optional.empty(),
                 round.orElseGet(() -> random.nextInt(common.system().rounds().size())),
-                0,
                 isLookedAt);
     }
 
-    /**
-     * The case that the structure describes, in the round with this place in the phase.
-     *
-     * @param changed how much of the state is random all the same, from 0 to 1
-     */
-    World(ValidationCaseSettings common, RandomGenerator random, Structure given, int index, double changed) {
-        this(common, random, false, Optional.of(given), index, changed, true);
+    /** The case that the structure describes, in the round with this place in the phase. */
+    World(ValidationCaseSettings common, RandomGenerator random, Structure given, int index) {
+        this(common, random, false, Optional.of(given), index, true);
     }
 
     private World(
@@ -186,9 +179,7 @@ final class World {
             boolean large,
             Optional<Structure> given,
             int index,
-            double changed,
             boolean isLookedAt) {
-        this.changed = changed;
         this.isLookedAt = isLookedAt;
         this.system = common.system();
         this.common = common;

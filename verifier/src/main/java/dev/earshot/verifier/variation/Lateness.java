@@ -82,11 +82,6 @@ public final class Lateness {
     private final long seed;
     private final int cases;
 
-    /** A question that is answered with this effort, from the stated invariants. */
-    public Lateness(Options options, Reader reader) {
-        this(options, reader, InferenceSettings.OFF, ProofStore.none());
-    }
-
     /** A question that is answered with this effort. */
     public Lateness(Options options, Reader reader, InferenceSettings inference, ProofStore store) {
         this.verifier = inference.appliedTo(new Verifier(options, Progress.none(), reader, store));

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.random;
 
+import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.variation.InferenceSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -142,7 +144,7 @@ class ExtremeProtocolsTest {
             assertThat(isProved)
                     .as("proved, and false for the inputs %s", breaking)
                     .isFalse();
-            assertThat(new Lateness(ToyBudget.options(), reader)
+            assertThat(new Lateness(ToyBudget.options(), reader, InferenceSettings.OFF, ProofStore.none())
                             .of(protocol, Progress.none())
                             .rounds())
                     .as("proved with late messages, and false for the inputs %s", breaking)

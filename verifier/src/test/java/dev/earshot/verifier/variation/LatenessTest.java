@@ -1,5 +1,6 @@
 package dev.earshot.verifier.variation;
 
+import dev.earshot.verifier.store.ProofStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -188,7 +189,7 @@ class LatenessTest {
     }
 
     private static <P extends RoundProcess<?, ?>> List<OfRound> late(Supplier<P> maker, Specification<P> claims) {
-        return new Lateness(ToyBudget.options(20), Reader.create())
+        return new Lateness(ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                 .of(Protocol.of(maker, claims), Progress.none())
                 .rounds();
     }
@@ -345,7 +346,7 @@ class LatenessTest {
                 TwiceFlagged::new,
                 (Spec<TwiceFlagged> spec) -> spec.invariant("never both", g -> g.none(p -> p.hasBoth)));
 
-        assertThat(new Lateness(ToyBudget.options(20), Reader.create())
+        assertThat(new Lateness(ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                         .of(protocol, Progress.none())
                         .rounds()
                         .get(0)
@@ -388,7 +389,7 @@ class LatenessTest {
     }
 
     private static List<Lateness.OfRound> ofFalling(Specification<Falling> claims) {
-        return new Lateness(ToyBudget.options(20), Reader.create())
+        return new Lateness(ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                 .of(Protocol.of(Falling::new, claims), Progress.none())
                 .rounds();
     }
@@ -421,7 +422,7 @@ class LatenessTest {
     @Tag("medium")
     @Test
     void a_proof_comes_with_counted_runs_and_with_the_notes() {
-        Lateness.LateRounds found = new Lateness(ToyBudget.options(20), Reader.create())
+        Lateness.LateRounds found = new Lateness(ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                 .of(
                         Protocol.of(
                                 TwiceStamped::new,
@@ -445,7 +446,7 @@ class LatenessTest {
             spec.invariant("it", g -> g.none(p -> p.isAhead));
         });
 
-        assertThat(new Lateness(ToyBudget.options(0), Reader.create())
+        assertThat(new Lateness(ToyBudget.options(0), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                         .of(huge, Progress.none())
                         .notes())
                 .anyMatch(note -> note.contains("were not covered by translation validation"))

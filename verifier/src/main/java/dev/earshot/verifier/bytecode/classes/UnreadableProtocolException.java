@@ -7,15 +7,7 @@ import java.util.stream.Collectors;
 public final class UnreadableProtocolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<Refusal> refusals;
-
     public UnreadableProtocolException(List<Refusal> refusals) {
         super(refusals.stream().map(Refusal::toString).collect(Collectors.joining("\n", "", "")));
-        this.refusals = List.copyOf(refusals);
-    }
-
-    /** The constructs, in the order found. */
-    public List<Refusal> refusals() {
-        return refusals;
     }
 }

@@ -46,10 +46,6 @@ public record CodeFacts(
         Optional<String> doubt) {
     static final String OUTPUT = "()Ljava/util/Optional;";
 
-    /** The facts of code that is only known to be deterministic. */
-    public static final CodeFacts EVERYTHING =
-            new CodeFacts(true, true, true, true, false, SenderUse.NAMES, true, Optional.empty());
-
     /** Keeps the doubt about determinism, and otherwise assumes that the code may do anything. */
     public CodeFacts withoutTheRest() {
         return new CodeFacts(true, true, true, true, false, SenderUse.NAMES, true, doubt);

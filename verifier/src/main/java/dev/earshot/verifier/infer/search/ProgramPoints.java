@@ -46,20 +46,11 @@ final class ProgramPoints {
         return point >= rounds;
     }
 
-    IntStream gaps() {
-        return IntStream.range(rounds, rounds + gaps.size());
-    }
-
     Gap gap(int point) {
         return gaps.get(point - rounds);
     }
 
     boolean hasGaps(String termination) {
         return gaps.stream().anyMatch(gap -> gap.termination().equals(termination));
-    }
-
-    /** The place in the phase of the round that starts there. */
-    int round(int point) {
-        return isGap(point) ? places.inPhases(gap(point).link() + 1) : point;
     }
 }

@@ -27,11 +27,6 @@ public record Enforced(
         unenforceable = Set.copyOf(unenforceable);
     }
 
-    /** A condition that must imply all assumptions. */
-    public Enforced(String name, CodePlace where, Var process, Var heard, List<GuidedClaim.At> at) {
-        this(name, where, process, heard, at, Set.of());
-    }
-
     /** Whether it must imply this assumption. */
     public boolean implies(GuidedClaim assumption) {
         return !unenforceable.contains(assumption.name());

@@ -42,10 +42,6 @@ public final class TaskResultCache {
      * @param hasGap whether the search of some small group gave up
      */
     public record Proof(long effort, int alternative, boolean isLong, boolean hasGap) {
-        /** One that a short attempt found. */
-        public Proof(long effort, int alternative) {
-            this(effort, alternative, false, false);
-        }
     }
 
     /**

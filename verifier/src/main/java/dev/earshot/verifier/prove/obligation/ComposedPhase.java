@@ -80,11 +80,6 @@ public final class ComposedPhase {
         return new ComposedPhase(system, 0, system.places().opening());
     }
 
-    /** The number of rounds in the phase, or in the opening. */
-    public int rounds() {
-        return rounds;
-    }
-
     /** The round that is executed in a step. */
     public RoundRelation round(int step) {
         return symbols.round(step);
@@ -105,33 +100,17 @@ public final class ComposedPhase {
         return symbols.at(step, function);
     }
 
-    /** The functions of the round in a step that are not constants of the run, in the symbols of a single round. */
-    public List<Function> vocabulary(int step) {
-        return symbols.vocabulary(step);
-    }
-
-    /** A formula about a state, moved to the end of the last round. */
-    public Term atEnd(Term formula) {
-        return at(rounds - 1, system.after(round(rounds - 1).index(), formula));
-    }
-
     /**
-     * What holds at the start of the phase and across its first rounds, without the definitions that the formulas do
-     * not depend on. It has the invariants at the start of each of those rounds, and not those at the end of the last.
-     *
-     * @param spoken in the symbols of the phase
+     * What holds at the start of the phase and across its first rounds, with all definitions, so that a model has every
+     * field at every step. It has the invariants at the start of each of those rounds, and not those at the end of the last.
      */
-    public List<Labelled> premises(int steps, List<Term> spoken) {
-        return inCone(history(steps, any -> false), spoken);
-    }
-
-    /** As {@link #premises(int, List)} with all definitions, so that a model has every field at every step. */
     public List<Labelled> premises(int steps) {
         return hypotheses(history(steps, any -> false));
     }
 
     /**
-     * The sequent that the goal follows from the {@link #premises(int, List) premises} of the first rounds.
+     * The sequent that the goal follows from the {@link #premises(int) premises} of the first rounds, without the
+     * definitions that it does not depend on.
      *
      * @param given further hypotheses; like the goal, they are in the symbols of the phase
      */

@@ -120,7 +120,7 @@ final class PhaseSymbols {
     }
 
     /** The functions of a single round that are not constant. */
-    List<Function> vocabulary(int step) {
+    private List<Function> vocabulary(int step) {
         RoundRelation round = round(step);
         List<Function> functions = new ArrayList<>(system.functions());
         system.functions().forEach(field -> functions.add(Tense.AFTER.of(field)));

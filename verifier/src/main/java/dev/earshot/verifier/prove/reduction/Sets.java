@@ -65,10 +65,6 @@ final class Sets {
     /** Positive while the sets of a bound are made. */
     private int derived;
 
-    Sets(ClauseEncoding encoding, SenderCountBounds senders) {
-        this(encoding, senders, new DerivationTrail());
-    }
-
     Sets(ClauseEncoding encoding, SenderCountBounds senders, DerivationTrail trail) {
         this.encoding = encoding;
         this.senders = senders;

@@ -69,11 +69,6 @@ public final class Branches {
         return new Effort(Math.min(BUDGET, effort.perCheck()), Math.min(BUDGET, effort.perSequent()));
     }
 
-    /** One line for each branch of the round that is never taken, or of which that is not known. */
-    public List<String> notSeen(RoundRelation round) {
-        return lines(round, obstacles(round), place -> Optional.empty());
-    }
-
     /**
      * A branch that was not seen to be taken.
      *

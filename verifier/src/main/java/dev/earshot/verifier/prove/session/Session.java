@@ -104,56 +104,6 @@ public final class Session {
         return groups;
     }
 
-    /**
-     * Checks the obligations in small groups, where most false ones fail. Those that have the same premises are looked
-     * at together. Those with several alternatives or none get no result.
-     */
-    public Map<ProofObligation, SmallGroups> screened(Workers workers, List<ProofObligation> obligations) {
-        Map<List<Labelled>, List<ProofObligation>> alike = new LinkedHashMap<>();
-        for (ProofObligation obligation : obligations) {
-            if (obligation.alternatives().size() == 1) {
-                alike.computeIfAbsent(obligation.alternatives().get(0).hypotheses(), premises -> new ArrayList<>())
-                        .add(obligation);
-            }
-        }
-        List<List<SmallGroups>> found = workers.all(
-                List.copyOf(alike.values()),
-                each -> "small groups: " + each.get(each.size() - 1).name(),
-                each -> prover.searched(
-                        each.stream()
-                                .map(obligation -> obligation.alternatives().get(0))
-                                .toList(),
-                        groups.least()));
-        Map<ProofObligation, SmallGroups> small = new LinkedHashMap<>();
-        int next = 0;
-        for (List<ProofObligation> each : alike.values()) {
-            for (int i = 0; i < each.size(); i++) {
-                small.put(each.get(i), found.get(next).get(i));
-            }
-            next++;
-        }
-        return small;
-    }
-
-    /**
-     * Which branches of the code can be taken from states that satisfy the invariants.
-     *
-     * @param largest the largest group in which such a state is searched
-     */
-    public Branches branches(int largest) {
-        return new Branches(prover, system, groups, largest);
-    }
-
-    /** Decides a sequent whose small groups were searched. Their counterexample takes precedence over any proof. */
-    public Outcome prove(SmallGroups small, Patience patience) {
-        return prover.prove(small, patience);
-    }
-
-    /** Whether the opening strategies prove the sequent. No group is searched. */
-    boolean provesShortly(Sequent sequent) {
-        return new ProofSearch.Goal(prover, sequent).glance().isPresent();
-    }
-
     /** Decides a sequent without prior results. */
     public Outcome prove(Sequent sequent) {
         return prover.prove(sequent, groups.least());

@@ -97,12 +97,7 @@ public final class IncrementalModelFinder implements AutoCloseable {
         return prover.among(n, vocabulary);
     }
 
-    /** Searches a structure in which the formulas hold and the goal does not. */
-    public Answer refute(List<Term> formulas, Term goal) {
-        return refute(formulas, goal, 1);
-    }
-
-    /** The same with so many times the usual effort. */
+    /** Searches a structure in which the formulas hold and the goal does not, with so many times the usual effort. */
     public Answer refute(List<Term> formulas, Term goal, double times) {
         if (translated != null && translated.size() > formulas.size() + MOST_IDLE) {
             close();

@@ -32,15 +32,9 @@ public sealed interface Outcome {
      * @param leaf the part that could not be proved, for people
      * @param reason why
      * @param held within which bounds there is no counterexample; empty if nothing is known
-     * @param premises the labels of the hypotheses from which a proof was last tried
      * @param effort the units used
      */
-    record Unknown(String leaf, String reason, Optional<Held> held, List<String> premises, long effort)
-            implements Outcome {
-        /** Copies the list. */
-        public Unknown {
-            premises = List.copyOf(premises);
-        }
+    record Unknown(String leaf, String reason, Optional<Held> held, long effort) implements Outcome {
     }
 
     /**

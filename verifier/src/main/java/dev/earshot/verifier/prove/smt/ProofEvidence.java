@@ -66,7 +66,7 @@ public record ProofEvidence(List<Script> parts, List<ClauseDerivation> derivatio
                         core.isPresent()
                                 ? SmtLibWriter.ground(title, used, core.get())
                                 : SmtLibWriter.quantified(
-                                        title, used, "as the instances could not be taken from Z3's proof", List.of()));
+                                        title, used, "as the instances could not be taken from Z3's proof"));
             }
             derivations.addAll(ClauseDerivation.of(step.leaf(), trail, used));
         }

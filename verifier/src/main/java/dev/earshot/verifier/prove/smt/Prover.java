@@ -46,7 +46,6 @@ public final class Prover {
     private final AttemptTrace attempts;
     private final ModelSearch models;
     private final QuorumLaws laws;
-    private volatile Runnable beforeLong = () -> {};
 
     /**
      * A prover with these settings.
@@ -208,11 +207,6 @@ public final class Prover {
         models.into(small, alone.among(n).units(units).retry(brief()));
     }
 
-    /** Lets this run whenever the short attempts at a proof have failed, on the thread that goes on to the long ones. */
-    public void beforeLongAttempts(Runnable action) {
-        beforeLong = action;
-    }
-
     /** The least group, if it can be searched at all. */
     private static int nearest(Settings settings, int least) {
         return least <= settings.nMax() + FURTHER ? least : 0;
@@ -237,7 +231,6 @@ public final class Prover {
             ProofSearch search) {
         Sequent whole = small.sequent();
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
-        Sequent premised = whole;
         Stage stage = Stage.FIRST;
         String cut = patience == Patience.GLANCE ? "an earlier part of this claim is open" : "";
         for (ProofStrategy strategy : strategies(table, whole, patience.last)) {
@@ -251,18 +244,13 @@ public final class Prover {
                 cut = stage == Stage.LONG ? "another claim is open or refuted" : "";
                 break;
             }
-            if (isHarder) {
-                beforeLong.run();
-            }
             // further proofs that fail cost far more than a look at larger groups
             if (isHarder && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
                 return small.refuted().get();
             }
             boolean isOfAll = strategy.premises() != Premises.NEEDED_OR_ALL;
-            if (!isOfAll) {
-                premised = needed(small, relevance, Math.max(settings.nMax(), small.least()));
-            }
-            if (search.proves(isOfAll ? whole : premised, strategy)
+            Sequent premised = isOfAll ? whole : needed(small, relevance, Math.max(settings.nMax(), small.least()));
+            if (search.proves(premised, strategy)
                     || !isOfAll && !search.isExhausted() && search.proves(whole, strategy)) {
                 return new Outcome.Proved(small.effort(), search.certificate());
             }
@@ -275,7 +263,7 @@ public final class Prover {
             return small.refuted().get();
         }
         String reason = cut.isEmpty() ? search.reason() : "it got only a short attempt, since " + cut;
-        return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
+        return new Outcome.Unknown(search.failure(), reason, small.held(), small.effort());
     }
 
     /** The strategies for the sequent up to this stage. */
@@ -367,7 +355,7 @@ public final class Prover {
         return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
                 ? new Outcome.Proved(effort.sum(), search.certificate())
                 : new Outcome.Unknown(
-                        search.failure(), search.reason(), Optional.empty(), labels(sequent), effort.sum());
+                        search.failure(), search.reason(), Optional.empty(), effort.sum());
     }
 
     /** Tries the short strategies alone, and searches no group. */
@@ -377,10 +365,6 @@ public final class Prover {
 
     IncrementalModelFinder among(int n, Sequent vocabulary) {
         return new IncrementalModelFinder(z3, n, vocabulary, settings.finite().perCheck() / (3 * BRIEF));
-    }
-
-    private static List<String> labels(Sequent sequent) {
-        return sequent.hypotheses().stream().map(Labelled::label).toList();
     }
 
     /**
@@ -425,20 +409,6 @@ public final class Prover {
     /** Whether the bounded check tries only a few integers for this sequent, which has too many keys. */
     public boolean narrows(Sequent sequent) {
         return SearchDomains.of(sequent, settings.nCheck()).isNarrowed();
-    }
-
-    /** The texts of the {@link #evidence}. */
-    public List<String> scripts(Certificate certificate) {
-        return evidence(certificate).stream().map(Script::text).toList();
-    }
-
-    /**
-     * The proof as scripts for any SMT-LIB 2 solver, each complete and each unsatisfiable; none if the proof needs no
-     * solver. They hold the instances that were used in place of quantifiers, so a solver needs neither our patterns
-     * nor our luck; where the instances cannot be extracted, the quantifiers stay.
-     */
-    public List<Script> evidence(Certificate certificate) {
-        return ProofEvidence.of(this, certificate).parts();
     }
 
     Z3 z3() {

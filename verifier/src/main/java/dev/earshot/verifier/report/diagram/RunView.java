@@ -74,11 +74,6 @@ public record RunView(
         return of(trace.protocol(), trace, List.of(), false);
     }
 
-    /** The run of a trace that may not know its algorithm, without truths. */
-    static RunView of(Protocol<?> protocol, Trace trace) {
-        return of(Optional.of(protocol), trace, List.of(), false);
-    }
-
     /**
      * The run of a trace, with the truth of every claim and assumption at each round.
      *

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.infer.auxiliary;
 
+import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.variation.InferenceSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -159,7 +161,7 @@ class PremiseOrderTest {
                 spec -> spec.invariant(
                         "negative", g -> g.forAll(p -> p.x < 0 && (p.least == Integer.MAX_VALUE || p.least < 0))));
 
-        assertThat(new Lateness(ToyBudget.options(), Reader.create())
+        assertThat(new Lateness(ToyBudget.options(), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                         .of(protocol, Progress.none())
                         .rounds())
                 .hasSize(2)

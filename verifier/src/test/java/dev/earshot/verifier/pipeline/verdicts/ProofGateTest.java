@@ -177,7 +177,7 @@ class ProofGateTest {
                     .withObligations()
                     .obligations()
                     .forEach(each -> forger.ofProof(each, options.proving(), Patience.WHOLE)
-                            .keep(new TaskResultCache.Proof(0, 0)));
+                            .keep(new TaskResultCache.Proof(0, 0, false, false)));
         }
 
         assertThatThrownBy(() -> new Verifier(options, Progress.none(), Reader.create(), store).verify(protocol))

@@ -28,6 +28,6 @@ public final class KeptProofs {
     }
 
     public static void plant(Path file) {
-        KeptText.keep(file, RecordCodec.write(new TaskResultCache.Proof(1, 0)));
+        KeptText.keep(file, RecordCodec.write(new TaskResultCache.Proof(1, 0, false, false)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.prove.reduction;
 
+import dev.earshot.verifier.prove.reduction.derivation.DerivationTrail;
 import static dev.earshot.verifier.logic.formula.Terms.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -133,7 +134,7 @@ class SetAxiomsTest {
         Term manyAreHeard = Terms.le(Terms.integer(2), Terms.count(q, apply(HO, q, q)));
         Sets sets = new Sets(
                 ClauseEncoding.NARROW,
-                new SenderCountBounds(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
+                new SenderCountBounds(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()), new DerivationTrail());
         counts().forEach(sets::withoutCounts);
         sets.withoutCounts(Terms.count(q, Terms.and(apply(HO, p, q), Terms.eq(apply(SAID, p, q), apply(X, p)))));
         sets.withoutCounts(Terms.count(q, Terms.eq(apply(X_AFTER, q), apply(X, p))));
@@ -212,7 +213,7 @@ class SetAxiomsTest {
 
     @Test
     void what_is_said_of_the_sets_of_counts_holds() {
-        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered(), new DerivationTrail());
         for (Term count : counts()) {
             sets.withoutCounts(count);
         }
@@ -257,7 +258,7 @@ class SetAxiomsTest {
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
     private static List<Term> few(int off) {
-        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered(), new DerivationTrail());
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
         Term alike = Terms.count(q, Terms.eq(apply(X, q), apply(X, p)));
@@ -305,7 +306,7 @@ class SetAxiomsTest {
 
     @Test
     void counts_that_differ_in_parameters_share_a_set() {
-        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered());
+        Sets sets = new Sets(ClauseEncoding.LEAN, SenderCountBounds.unaltered(), new DerivationTrail());
         Var q = Var.fresh("q", Sort.PID);
         Var r = Var.fresh("r", Sort.PID);
         Var p = Var.fresh("p", Sort.PID);

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.prove.session;
 
+import java.util.stream.Collectors;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Mailbox;
@@ -129,10 +131,13 @@ class SessionTest {
     void small_groups_say_of_many_obligations_together_what_they_say_of_each() {
         List<ProofObligation> obligations =
                 Obligations.of(session.model().withInvariants(Set.of("busy is no more than steps", "not three alike")));
-        Map<ProofObligation, SmallGroups> together;
-        try (Workers workers = new Workers(2, (done, total, task) -> {})) {
-            together = session.screened(workers, obligations);
-        }
+        Map<Sequent, SmallGroups> together = new HashMap<>();
+        obligations.stream()
+                .map(obligation -> obligation.alternatives().get(0))
+                .collect(Collectors.groupingBy(Sequent::hypotheses))
+                .values()
+                .forEach(alike -> prover.searched(alike, session.groups().least())
+                        .forEach(small -> together.put(small.sequent(), small)));
 
         int refuted = 0;
         for (ProofObligation obligation : obligations) {
@@ -142,7 +147,7 @@ class SessionTest {
                     alone = OptionalInt.of(n);
                 }
             }
-            Optional<Integer> found = together.get(obligation).refuted().map(Outcome.Refuted::n);
+            Optional<Integer> found = together.get(obligation.alternatives().get(0)).refuted().map(Outcome.Refuted::n);
             assertThat(found)
                     .as(obligation.name())
                     .isEqualTo(alone.isPresent() ? Optional.of(alone.getAsInt()) : Optional.empty());

@@ -83,7 +83,7 @@ class CertificateTest {
     }
 
     private static List<Exported> exported(Certificate certificate) {
-        List<Script> scripts = PROVER.evidence(certificate);
+        List<Script> scripts = scripts(certificate);
         assertThat(scripts).hasSize(certificate.size());
         return IntStream.range(0, scripts.size())
                 .mapToObj(i -> {
@@ -197,7 +197,7 @@ class CertificateTest {
     @Test
     void a_script_with_an_instance_dropped_or_of_a_wrong_value_is_satisfiable() {
         String script =
-                PROVER.scripts(claimed(Terms.and(above(0, A), above(0, B)))).get(0);
+                scripts(claimed(Terms.and(above(0, A), above(0, B)))).get(0).text();
 
         assertThat(answer(script)).isEqualTo(Status.UNSATISFIABLE);
         assertThat(answer(script.replace("(assert (c_1 f_a))", ""))).isEqualTo(Status.SATISFIABLE);
@@ -220,7 +220,7 @@ class CertificateTest {
 
     @Test
     void a_false_sequent_gives_a_script_that_no_solver_refutes_which_keeps_its_quantifiers_and_says_so() {
-        Script script = PROVER.evidence(claimed(above(1, A))).get(0);
+        Script script = scripts(claimed(above(1, A))).get(0);
 
         assertThat(script.quantified()).isTrue();
         assertThat(script.text()).contains("\n; quantifiers: kept in 1 of ", "(assert (forall ((v_p S_Pid)) ");
@@ -234,7 +234,7 @@ class CertificateTest {
         Var q = Var.fresh("q", Sort.PID);
         Term injective = Terms.implies(Terms.eq(Terms.apply(X, p), Terms.apply(X, q)), Terms.eq(p, q));
 
-        Script script = PROVER.evidence(claimed(
+        Script script = scripts(claimed(
                         Terms.forAll(List.of(p, q), injective), Rewriting.substitute(injective, Map.of(p, A, q, B))))
                 .get(0);
 
@@ -244,6 +244,10 @@ class CertificateTest {
 
     @Test
     void a_leaf_with_a_false_clause_needs_no_solver() {
-        assertThat(PROVER.evidence(claimed(Literal.FALSE, above(0, A)))).isEmpty();
+        assertThat(scripts(claimed(Literal.FALSE, above(0, A)))).isEmpty();
+    }
+
+    private static List<Script> scripts(Certificate certificate) {
+        return ProofEvidence.of(PROVER, certificate).parts();
     }
 }

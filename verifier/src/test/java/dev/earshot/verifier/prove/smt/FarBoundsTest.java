@@ -58,8 +58,8 @@ class FarBoundsTest {
         Term beside = Terms.integer(Integer.MIN_VALUE + 1);
 
         try (IncrementalModelFinder finder = IncrementalModelFinder.of(prover, 2, raisedIf(unset))) {
-            IncrementalModelFinder.Answer below = finder.refute(given, Terms.forAll(P, Terms.lt(BALLOT, beside)));
-            IncrementalModelFinder.Answer above = finder.refute(given, Terms.forAll(P, Terms.le(beside, BALLOT)));
+            IncrementalModelFinder.Answer below = finder.refute(given, Terms.forAll(P, Terms.lt(BALLOT, beside)), 1);
+            IncrementalModelFinder.Answer above = finder.refute(given, Terms.forAll(P, Terms.le(beside, BALLOT)), 1);
 
             assertThat(below.structure()).isEmpty();
             assertThat(below.isGivenUp()).isFalse();

@@ -69,7 +69,7 @@ class GroundingTest {
         Labelled goal = lookUp(39).goal();
         Sequent wide = new Sequent("vocabulary", List.of(goal), goal);
         try (IncrementalModelFinder finder = new IncrementalModelFinder(new Z3(), 3, wide, 1_000_000)) {
-            IncrementalModelFinder.Answer answer = finder.refute(List.of(), goal.formula());
+            IncrementalModelFinder.Answer answer = finder.refute(List.of(), goal.formula(), 1);
 
             assertThat(answer.isGivenUp()).isTrue();
             assertThat(answer.translated()).isBetween(50_000, 100_000);

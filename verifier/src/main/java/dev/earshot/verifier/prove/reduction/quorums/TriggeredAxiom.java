@@ -21,11 +21,6 @@ public record TriggeredAxiom(String name, Term matrix, List<List<Term>> patterns
         return new TriggeredAxiom(name, matrix, List.of(List.of(pattern)));
     }
 
-    /** This formula with another pattern. */
-    TriggeredAxiom on(Term... pattern) {
-        return of(name, matrix, pattern);
-    }
-
     /** Those of the matrix and of the patterns. */
     public List<Var> variables() {
         Set<Var> variables = new LinkedHashSet<>(matrix.free());

@@ -41,7 +41,7 @@ public final class SmtLibWriter {
                 writer.assertInstances("c_" + (i + 1), clause, byClause.remove(clause));
             }
         }
-        return new Script(writer.text(title + "\nquantifiers: none", List.of(), "ALL"), false);
+        return new Script(writer.text(title + "\nquantifiers: none", "ALL"), false);
     }
 
     /**
@@ -49,15 +49,14 @@ public final class SmtLibWriter {
      *
      * @param title any text, for the header
      * @param why why the quantifiers are kept, for the header
-     * @param options as in {@code :smt.mbqi false}
      */
-    public static Script quantified(String title, List<Clause> clauses, String why, List<String> options) {
+    public static Script quantified(String title, List<Clause> clauses, String why) {
         SmtLibWriter writer = new SmtLibWriter();
         clauses.forEach(writer::assertClause);
         long kept =
                 clauses.stream().filter(clause -> !clause.variables().isEmpty()).count();
         String quantifiers = kept == 0 ? "none" : "kept in " + kept + " of " + clauses.size() + " clauses, " + why;
-        return new Script(writer.text(title + "\nquantifiers: " + quantifiers, options, "ALL"), kept > 0);
+        return new Script(writer.text(title + "\nquantifiers: " + quantifiers, "ALL"), kept > 0);
     }
 
     /** A formula without binders, whose variables are constants. */
@@ -65,7 +64,7 @@ public final class SmtLibWriter {
         SmtLibWriter writer = new SmtLibWriter();
         SmtLibTermPrinter printer = new SmtLibTermPrinter(writer.signature, List.copyOf(formula.free()));
         writer.assertions.append(printer.constants()).append("(assert " + printer.print(formula) + ")\n");
-        return writer.text(title, List.of(), "QF_UFLIA");
+        return writer.text(title, "QF_UFLIA");
     }
 
     private void assertClause(Clause clause) {
@@ -95,9 +94,8 @@ public final class SmtLibWriter {
         return terms.stream().map(printer::print).collect(Collectors.joining(" "));
     }
 
-    private String text(String header, List<String> options, String logic) {
+    private String text(String header, String logic) {
         StringBuilder text = new StringBuilder(comment(header));
-        options.forEach(option -> text.append("(set-option " + option + ")\n"));
         return text + "(set-logic " + logic + ")\n" + signature.declarations() + assertions + "(check-sat)\n";
     }
 

@@ -126,7 +126,7 @@ class QuorumProofsTest {
     void a_second_solver_gets_the_instances_of_such_a_proof() {
         Outcome.Proved proof = (Outcome.Proved) prover.glance(step(spec -> backed(spec, 0)));
 
-        assertThat(prover.scripts(proof.certificate())).isNotEmpty().noneMatch(script -> script.contains("(forall"));
+        assertThat(ProofEvidence.of(prover, proof.certificate()).parts()).isNotEmpty().noneMatch(script -> script.text().contains("(forall"));
     }
 
     private static void agree(Spec<Relay> spec, int fewer) {

@@ -63,19 +63,18 @@ class SmtLibWriterTest {
 
     @Test
     void a_script_that_keeps_quantifiers_says_so_in_its_header() {
-        Script script = SmtLibWriter.quantified("title", clauses, "for a reason", List.of(":smt.mbqi false"));
+        Script script = SmtLibWriter.quantified("title", clauses, "for a reason");
 
         assertThat(script.quantified()).isTrue();
         assertThat(script.text())
                 .startsWith("""
                         ; title
                         ; quantifiers: kept in 1 of 2 clauses, for a reason
-                        (set-option :smt.mbqi false)
                         (set-logic ALL)
                         """)
                 .contains("(assert (forall ((v_let S_Pid) (v_let_2 S_Pid)) (! (< (|f_echo'| v_let) (|f_echo'| v_let_2))"
                         + " :pattern ((|f_echo'| v_let) (|f_echo'| v_let_2)))))\n");
-        assertThat(SmtLibWriter.quantified("title", clauses.subList(0, 1), "for a reason", List.of())
+        assertThat(SmtLibWriter.quantified("title", clauses.subList(0, 1), "for a reason")
                         .quantified())
                 .isFalse();
     }
