@@ -222,7 +222,8 @@ class MemberMachineTest {
 
     @Test
     void nothing_leaves_during_a_sync() {
-        MemberMachine<ToyLastVoting<Integer>> member = builder(1).syncTime(() -> 7).build();
+        MemberMachine<ToyLastVoting<Integer>> member =
+                builder(1).syncTime(() -> 7).build();
         member.start(1, 1, new Told(3), 100);
 
         member.flush();

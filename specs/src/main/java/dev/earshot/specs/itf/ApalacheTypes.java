@@ -97,7 +97,7 @@ final class ApalacheTypes {
         Json none = Encoding.of(Optional.empty());
         return new Type(
                 NONE + " | " + NON_NULL + "(" + type.text + ")",
-                json -> json.equals(none) ? json : tagged(NON_NULL, type.tagging.apply(json)));
+                json -> json.equals(none) ? json : Encoding.tagged(NON_NULL, type.tagging.apply(json)));
     }
 
     private Type nonNull(ValueType type, List<Object> values) {
@@ -150,7 +150,9 @@ final class ApalacheTypes {
     private static Type option(Type content) {
         return new Type(
                 NONE + " | Some(" + content.text + ")",
-                json -> tag(json).equals("Some") ? tagged("Some", content.tagging.apply(member(json, "value"))) : json);
+                json -> tag(json).equals("Some")
+                        ? Encoding.tagged("Some", content.tagging.apply(member(json, "value")))
+                        : json);
     }
 
     private Type container(ValueType type, List<Object> values) {
@@ -204,9 +206,9 @@ final class ApalacheTypes {
         return new Type(text.toString(), json -> {
             Type option = options.get(tag(json));
             if (option == null) {
-                return json instanceof Json.Text ? tagged(CONSTANT, json) : json;
+                return json instanceof Json.Text ? Encoding.tagged(CONSTANT, json) : json;
             }
-            return tagged(tag(json), option.tagging.apply(member(json, "value")));
+            return Encoding.tagged(tag(json), option.tagging.apply(member(json, "value")));
         });
     }
 
@@ -272,13 +274,6 @@ final class ApalacheTypes {
                         && record.members().keySet().equals(Set.of("tag", "value"))
                 ? tag.value()
                 : "";
-    }
-
-    private static Json tagged(String tag, Json value) {
-        Map<String, Json> members = new LinkedHashMap<>();
-        members.put("tag", Json.text(tag));
-        members.put("value", value);
-        return Json.record(members);
     }
 
     private static Json member(Json record, String name) {

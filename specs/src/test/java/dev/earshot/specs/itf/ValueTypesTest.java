@@ -1,6 +1,5 @@
 package dev.earshot.specs.itf;
 
-import dev.earshot.specs.engine.values.ComparatorRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
+import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Inputs;
@@ -148,7 +148,8 @@ class ValueTypesTest {
     }
 
     private static Object reread(Object value, ValueType type) {
-        return new Decoding(new Expect("a value"), 2, ComparatorRegistry.STANDARD, Decoding.class.getClassLoader()).value(Encoding.of(value), type);
+        return new Decoding(new Expect("a value"), 2, ComparatorRegistry.STANDARD, Decoding.class.getClassLoader())
+                .value(Encoding.of(value), type);
     }
 
     private static void assertReread(Protocol<?> protocol, int size) {

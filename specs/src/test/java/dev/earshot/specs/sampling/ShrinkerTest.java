@@ -79,8 +79,7 @@ class ShrinkerTest {
 
         Trace lastVoting = Shrinker.of(coordinated)
                 .shrink(failure(Sampler.of(coordinated, 4).rounds(24)));
-        Trace benOr =
-                Shrinker.of(tossing).shrink(failure(Sampler.of(tossing, 5)));
+        Trace benOr = Shrinker.of(tossing).shrink(failure(Sampler.of(tossing, 5)));
 
         assertThat(lastVoting.schedule().rounds()).hasSize(8);
         assertThat(lastVoting.schedule().n()).isEqualTo(3);
@@ -129,7 +128,8 @@ class ShrinkerTest {
 
         assertThatThrownBy(() -> Shrinker.of(right).shrink(schedule, "agreement"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("nothing to shrink: the schedule of 1 rounds does not break \"agreement\" of ToyOneThirdRule");
+                .hasMessage(
+                        "nothing to shrink: the schedule of 1 rounds does not break \"agreement\" of ToyOneThirdRule");
     }
 
     @Test

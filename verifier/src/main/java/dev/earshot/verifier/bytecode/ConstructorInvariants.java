@@ -107,10 +107,9 @@ final class ConstructorInvariants {
         List<Term> parts = new ArrayList<>();
         target.defined.stream().filter(each -> !each.isInRange()).forEach(each -> parts.add(each.condition()));
         for (Layout.Update update : product.write(at, data.datum())) {
-            Term held = Terms.apply(update.function(), List.<Term>copyOf(update.arguments()));
             List<Var> members =
                     update.arguments().subList(at.size(), update.arguments().size());
-            Term same = Terms.eq(held, update.value());
+            Term same = Terms.eq(update.before(), update.value());
             parts.add(members.isEmpty() ? same : Terms.forAll(members, same));
         }
         return Terms.and(parts);

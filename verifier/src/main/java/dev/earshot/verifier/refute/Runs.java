@@ -102,7 +102,7 @@ public final class Runs {
     /** That each {@code any} and {@code maxBy} of the round takes the sender that the code takes, where that is known. */
     static List<Labelled> choicesOfCode(RoundRelation relation) {
         return relation.operators().stream()
-                .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
+                .filter(MailboxOperator::isChoice)
                 .filter(it -> Tie.of(it) != Tie.UNKNOWN)
                 .map(Runs::takesFirst)
                 .toList();

@@ -16,11 +16,7 @@ final class OperatorTexts {
 
     /** Whether the code takes any of the eligible elements, as it does from a hash table. */
     static boolean isFree(MailboxOperator operator) {
-        return chooses(operator) && MailboxOperator.Tie.of(operator) == MailboxOperator.Tie.UNKNOWN;
-    }
-
-    private static boolean chooses(MailboxOperator operator) {
-        return operator.kind() == MailboxOperator.Kind.ANY || operator.kind() == MailboxOperator.Kind.ARG_MAX;
+        return operator.isChoice() && MailboxOperator.Tie.of(operator) == MailboxOperator.Tie.UNKNOWN;
     }
 
     /** What to call it. */

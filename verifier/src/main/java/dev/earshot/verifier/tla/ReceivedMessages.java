@@ -62,10 +62,7 @@ final class ReceivedMessages implements UnaryOperator<Term> {
             // where a part may be absent, nothing else in the message may be mistaken for it
             if (always.contains(update.function())
                     || updates.stream().allMatch(it -> it.equals(update) || !shareFields(it.value(), update.value()))) {
-                parts.add(new Part(
-                        update.value(),
-                        update.arguments(),
-                        Terms.apply(update.function(), List.copyOf(update.arguments()))));
+                parts.add(new Part(update.value(), update.arguments(), update.before()));
             }
         }
         // a message with parts may have no value unless it is sent

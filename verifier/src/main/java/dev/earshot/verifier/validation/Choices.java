@@ -151,7 +151,7 @@ final class Choices {
 
     /** Whether it may be an operator of {@code send}. A process that is watched needs its result at all senders. */
     private boolean isOfStateAlone(MailboxOperator operator) {
-        boolean isOfState = !isChoice(operator)
+        boolean isOfState = !operator.isChoice()
                 && operator.sender().sort() != Sort.PID
                 && ofStateAlone.containsAll(world.choicesIn(operator.member()))
                 && ofStateAlone.containsAll(world.choicesIn(operator.key()))
@@ -196,7 +196,7 @@ final class Choices {
         if (best < 0) {
             return world.universe.random(operator.function().result(), int.class);
         }
-        if (!isChoice(operator)) {
+        if (!operator.isChoice()) {
             return keys.get(best);
         }
         Value bestKey = keys.get(best);
@@ -230,10 +230,6 @@ final class Choices {
     /** How many combinations the choices that were made have. */
     long combinations() {
         return combinations;
-    }
-
-    private static boolean isChoice(MailboxOperator operator) {
-        return operator.kind() == MailboxOperator.Kind.ANY || operator.kind() == MailboxOperator.Kind.ARG_MAX;
     }
 
     private static boolean better(MailboxOperator operator, List<Value> keys, int candidate, int best) {

@@ -8,7 +8,6 @@ import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
-import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
@@ -210,7 +209,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
                             if (!alters
                                     || before.valueOf(Vocabulary.HEARD, link)
                                             .equals(before.valueOf(Vocabulary.SAFELY_HEARD, link))) {
-                                after.set(sent.function(), at, value(sent, at, before));
+                                after.set(sent.function(), at, sent.valueIn(before, at));
                             }
                         }
                     }));
@@ -274,17 +273,9 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     private static Structure with(List<Layout.Update> updates, Tense moment, Structure before) {
         Structure.Builder after = before.toBuilder();
         for (Layout.Update update : updates) {
-            after.computed(moment.of(update.function()), at -> value(update, at, before));
+            after.computed(moment.of(update.function()), at -> update.valueIn(before, at));
         }
         return after.build();
-    }
-
-    private static Value value(Layout.Update update, List<Value> at, Structure structure) {
-        Map<Var, Value> variables = new HashMap<>();
-        for (int i = 0; i < at.size(); i++) {
-            variables.put(update.arguments().get(i), at.get(i));
-        }
-        return Evaluator.evaluate(update.value(), structure, variables);
     }
 
     private static List<List<Value>> tuples(int length, Structure structure) {

@@ -205,12 +205,12 @@ record LateMessages(RoundSystem system, RoundRelation round, List<Monotone> grow
             boolean isOurs = system.rounds().stream()
                     .filter(other -> other.index() != round.index())
                     .flatMap(other -> of(field, other.updates()))
-                    .allMatch(update -> update.value() == current(update));
+                    .allMatch(update -> update.value() == update.before());
             if (isSet != Literal.FALSE && isOurs) {
                 UnaryOperator<Term> then =
                         term -> earlier(term, OptionalInt.of(system.variables().indexOf(field)), List.of(), p);
                 Term written = holds(field, update -> then.apply(arriving(update.value(), this::sent)));
-                Term unchanged = holds(field, update -> then.apply(current(update)));
+                Term unchanged = holds(field, update -> then.apply(update.before()));
                 facts.add(Terms.forAll(p, Terms.implies(isSet, Terms.and(written, Terms.not(unchanged)))));
                 facts.add(inLine(term -> then.apply(sent(term))));
             }
@@ -221,7 +221,7 @@ record LateMessages(RoundSystem system, RoundRelation round, List<Monotone> grow
     /** Each function of the receiver's field has this value now. */
     private Term holds(StateVariable field, java.util.function.Function<Layout.Update, Term> value) {
         return Terms.and(of(field, round.updates())
-                .map(update -> Terms.forAll(rest(update.arguments()), Terms.eq(current(update), value.apply(update))))
+                .map(update -> Terms.forAll(rest(update.arguments()), Terms.eq(update.before(), value.apply(update))))
                 .toList());
     }
 
@@ -295,10 +295,6 @@ record LateMessages(RoundSystem system, RoundRelation round, List<Monotone> grow
 
     private static Stream<Layout.Update> of(StateVariable field, List<Layout.Update> updates) {
         return updates.stream().filter(update -> field.functions().contains(update.function()));
-    }
-
-    private static Term current(Layout.Update update) {
-        return Terms.apply(update.function(), List.copyOf(update.arguments()));
     }
 
     private static List<Var> rest(List<Var> variables) {

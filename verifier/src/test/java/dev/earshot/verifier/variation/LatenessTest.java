@@ -1,6 +1,5 @@
 package dev.earshot.verifier.variation;
 
-import dev.earshot.verifier.store.ProofStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.Lateness.OfRound;
 import java.util.List;
 import java.util.Optional;
@@ -422,7 +422,8 @@ class LatenessTest {
     @Tag("medium")
     @Test
     void a_proof_comes_with_counted_runs_and_with_the_notes() {
-        Lateness.LateRounds found = new Lateness(ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
+        Lateness.LateRounds found = new Lateness(
+                        ToyBudget.options(20), Reader.create(), InferenceSettings.OFF, ProofStore.none())
                 .of(
                         Protocol.of(
                                 TwiceStamped::new,

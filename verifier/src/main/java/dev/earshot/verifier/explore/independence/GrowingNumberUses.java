@@ -119,9 +119,7 @@ final class GrowingNumberUses {
     private static Map<Function, Term> stores(RoundRelation round) {
         Map<Function, Term> stores = new LinkedHashMap<>();
         round.updates().forEach(update -> stores.put(update.function(), update.value()));
-        round.operators().stream()
-                .filter(it -> it.kind() != MailboxOperator.Kind.ANY && it.kind() != MailboxOperator.Kind.ARG_MAX)
-                .forEach(it -> stores.put(it.function(), it.key()));
+        round.operators().stream().filter(it -> !it.isChoice()).forEach(it -> stores.put(it.function(), it.key()));
         return stores;
     }
 

@@ -104,8 +104,7 @@ final class PhaseLinearityAnalysis {
                 .flatMap(round -> round.operators().stream())
                 .filter(operator -> operator.function().result() == Sort.INT)
                 // a choice gives an element, of which its key says nothing
-                .filter(operator ->
-                        operator.kind() != MailboxOperator.Kind.ANY && operator.kind() != MailboxOperator.Kind.ARG_MAX)
+                .filter(operator -> !operator.isChoice())
                 .toList();
     }
 

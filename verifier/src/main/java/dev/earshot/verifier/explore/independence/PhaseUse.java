@@ -286,7 +286,7 @@ final class PhaseUse {
             return;
         }
         scales.put(update.function(), scale);
-        Term old = Terms.apply(update.function(), List.copyOf(update.arguments()));
+        Term old = update.before();
         List<PhaseLinearForm> values =
                 new ArrayList<>(update.value().equals(old) ? List.of() : magnitudes.of(update.value()));
         // a counter is as recent before the round as after it

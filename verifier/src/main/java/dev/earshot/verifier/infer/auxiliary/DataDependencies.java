@@ -36,8 +36,7 @@ final class DataDependencies {
             round.updates().forEach(update -> add(updates, update.function(), update.value()));
         }
         for (Layout.Update update : system.initial().updates()) {
-            Term now = Terms.apply(update.function(), List.<Term>copyOf(update.arguments()));
-            add(meanings, Tense.AFTER.of(update.function()), now);
+            add(meanings, Tense.AFTER.of(update.function()), update.before());
         }
     }
 

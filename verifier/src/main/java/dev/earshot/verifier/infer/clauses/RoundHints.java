@@ -214,7 +214,7 @@ final class RoundHints {
         messages.add(sending);
         Set<Function> written = new HashSet<>();
         for (Layout.Update update : round.updates()) {
-            if (!update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments())))) {
+            if (!update.keeps()) {
                 written.add(update.function());
                 Set<Function> read = new HashSet<>(Rewriting.functions(update.value()));
                 read.remove(update.function());

@@ -226,7 +226,7 @@ final class InductionGoals {
         List<Labelled> given = new ArrayList<>(own.hypotheses());
         lemmas.forEach(each -> given.add(new Labelled(label(each), each.term())));
         if (Stream.concat(given.stream(), Stream.of(own.goal()))
-                .anyMatch(it -> SpecStatementWriter.speaksOfStart(it.formula()))) {
+                .anyMatch(it -> Rewriting.speaksOfStart(it.formula()))) {
             background.stream().filter(it -> !given.contains(it)).forEach(given::add);
         }
         return new Sequent(own.name(), given, own.goal());

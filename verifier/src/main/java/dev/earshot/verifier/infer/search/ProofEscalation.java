@@ -3,6 +3,7 @@ package dev.earshot.verifier.infer.search;
 import static dev.earshot.verifier.infer.search.SupportingLemmaFinder.joined;
 
 import dev.earshot.verifier.infer.search.GoalProver.Attempt;
+import dev.earshot.verifier.logic.formula.Rewriting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -87,7 +88,7 @@ final class ProofEscalation {
         }
         // a larger group may need any lemma, and a property may spare the prover an argument that it cannot find
         goal.perhaps = joined(free, likely.get()).stream()
-                .filter(it -> !SpecStatementWriter.speaksOfStart(it.term()))
+                .filter(it -> !Rewriting.speaksOfStart(it.term()))
                 .filter(it -> free.contains(it) || it.lemma().property.isPresent() || isBound(it))
                 .toList();
         boolean isTooLarge =

@@ -7,7 +7,6 @@ import dev.earshot.verifier.infer.clauses.JavaClaimPrinter;
 import dev.earshot.verifier.infer.clauses.StateAccessPaths;
 import dev.earshot.verifier.logic.formula.Bind;
 import dev.earshot.verifier.logic.formula.Rewriting;
-import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.CodePlace;
@@ -43,10 +42,6 @@ public final class SpecStatementWriter {
         this.protocol = protocol;
         this.parts = parts;
         this.taken = new HashSet<>(taken);
-    }
-
-    static boolean speaksOfStart(Term formula) {
-        return Rewriting.functions(formula).stream().anyMatch(function -> function.role() == Role.INITIAL);
     }
 
     /** One invariant for all rounds at which a lemma reads alike. */
@@ -93,7 +88,7 @@ public final class SpecStatementWriter {
         String name = FoundNames.unused(
                 property.map(it -> it.name() + " is kept").orElseGet(() -> ClauseNamer.of(term, parts)), taken);
         GuidedClaim claim = new GuidedClaim(
-                speaksOfStart(term) ? GuidedClaim.Kind.INVARIANT_SINCE_START : GuidedClaim.Kind.INVARIANT,
+                Rewriting.speaksOfStart(term) ? GuidedClaim.Kind.INVARIANT_SINCE_START : GuidedClaim.Kind.INVARIANT,
                 name,
                 PLACE,
                 readings.stream()
@@ -104,7 +99,8 @@ public final class SpecStatementWriter {
                 claim,
                 JavaClaimPrinter.of(term, parts, List.of())
                         .map(java -> "spec.invariant(" + quoted(name) + ",\n        "
-                                + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";"
+                                + (Rewriting.speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java)
+                                + ";"
                                 + comment(term, namedRounds(claim)))
                         .orElseGet(() -> "// state "
                                 + quoted(property.map(GuidedClaim::name).orElse(name)) + " with spec.invariant"),

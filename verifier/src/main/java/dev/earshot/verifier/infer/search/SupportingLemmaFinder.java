@@ -319,8 +319,7 @@ final class SupportingLemmaFinder {
             return lemma.isPlausible(point, examples)
                     && !goal.unhelpful.contains(lemma)
                     && (point == goal.form.round()
-                            || !SpecStatementWriter.speaksOfStart(
-                                    lemma.at(point).term()));
+                            || !Rewriting.speaksOfStart(lemma.at(point).term()));
         }
 
         private boolean offer(CandidateClause clause) {

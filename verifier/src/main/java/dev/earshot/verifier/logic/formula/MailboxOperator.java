@@ -106,6 +106,11 @@ public record MailboxOperator(
         this(kind, function, receivers, sender, member, key, Terms.integer(1));
     }
 
+    /** Whether the result is a sender that the code may choose among several. */
+    public boolean isChoice() {
+        return kind == Kind.ANY || kind == Kind.ARG_MAX;
+    }
+
     /** The result at the receivers. */
     public Term result() {
         return Terms.apply(function, List.copyOf(receivers));

@@ -153,6 +153,11 @@ public final class Rewriting {
                 term, (function, arguments) -> Terms.apply(functions.getOrDefault(function, function), arguments));
     }
 
+    /** Whether a function of the initial state occurs. */
+    public static boolean speaksOfStart(Term term) {
+        return functions(term).stream().anyMatch(function -> function.role() == Role.INITIAL);
+    }
+
     /** The functions that occur, in order of first occurrence. */
     public static Set<Function> functions(Term term) {
         Set<Function> functions = new LinkedHashSet<>();

@@ -43,7 +43,7 @@ public record QuorumGuard(QuorumSystem system, String round) {
 
     /** The systems by which the update changes its field, or sets its flag. */
     public static Set<QuorumSystem> systems(Layout.Update update) {
-        Term old = Terms.apply(update.function(), List.<Term>copyOf(update.arguments()));
+        Term old = update.before();
         return new LinkedHashSet<>(WholeTests.ofGuard(
                         old.sort() == Sort.BOOL
                                 ? Rewriting.rewrite(update.value(), it -> it.equals(old) ? Literal.FALSE : it)

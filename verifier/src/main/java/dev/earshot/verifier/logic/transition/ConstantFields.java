@@ -108,7 +108,7 @@ public final class ConstantFields {
     public ConstantFields keptBy(RoundSystem system) {
         return where(field -> system.rounds().stream()
                 .flatMap(round -> updatesOf(field, round.updates()).stream())
-                .allMatch(it -> it.value().equals(itself(it))));
+                .allMatch(Layout.Update::keeps));
     }
 
     public int size() {
@@ -145,7 +145,7 @@ public final class ConstantFields {
                     boolean isKept = has(field)
                             && field.layout().write(process, values.get(i)).stream()
                                     .allMatch(
-                                            it -> it.value().equals(replacing().apply(itself(it))));
+                                            it -> it.value().equals(replacing().apply(it.before())));
                     return isKept ? field.layout().read(process, Tense.NOW) : values.get(i);
                 })
                 .toList();
@@ -164,7 +164,7 @@ public final class ConstantFields {
 
     private GuidedClaim invariant(StateVariable field, RoundSystem system) {
         Term formula = Terms.and(updatesOf(field, initial).stream()
-                .map(it -> Terms.forAll(it.arguments(), Terms.eq(itself(it), it.value())))
+                .map(it -> Terms.forAll(it.arguments(), Terms.eq(it.before(), it.value())))
                 .toList());
         CodePlace code = system.rounds().get(0).where();
         return new GuidedClaim(
@@ -179,9 +179,5 @@ public final class ConstantFields {
     private static List<Layout.Update> updatesOf(StateVariable field, List<Layout.Update> all) {
         List<Function> functions = field.functions();
         return all.stream().filter(it -> functions.contains(it.function())).toList();
-    }
-
-    private static Term itself(Layout.Update update) {
-        return Terms.apply(update.function(), List.copyOf(update.arguments()));
     }
 }

@@ -6,6 +6,9 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.structure.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +112,25 @@ public sealed interface Layout {
         /** Copies the list. */
         public Update {
             arguments = List.copyOf(arguments);
+        }
+
+        /** The function at the arguments, before the update. */
+        public Term before() {
+            return Terms.apply(function, List.<Term>copyOf(arguments));
+        }
+
+        /** Whether it says that the function stays as it is. */
+        public boolean keeps() {
+            return value.equals(before());
+        }
+
+        /** The value for these arguments in a structure. */
+        public Value valueIn(Structure structure, List<Value> given) {
+            Map<Var, Value> variables = new HashMap<>();
+            for (int i = 0; i < given.size(); i++) {
+                variables.put(arguments.get(i), given.get(i));
+            }
+            return Evaluator.evaluate(value, structure, variables);
         }
 
         /** The value for these arguments. */

@@ -161,8 +161,6 @@ public record RoundRelation(
 
     /** Whether the round takes one of several messages, so that a model may take a different one than the code does. */
     public boolean chooses() {
-        return operators.stream()
-                .anyMatch(operator ->
-                        operator.kind() == MailboxOperator.Kind.ANY || operator.kind() == MailboxOperator.Kind.ARG_MAX);
+        return operators.stream().anyMatch(MailboxOperator::isChoice);
     }
 }

@@ -59,9 +59,7 @@ final class SystemPrinter {
         RelationText seen = new RelationText(system.rounds().get(0));
         for (Layout.Update update : system.initial().updates()) {
             Term value = seen.seen(update.value(), system.initial().process());
-            Term itself = seen.seen(
-                    Terms.apply(update.function(), List.copyOf(update.arguments())),
-                    system.initial().process());
+            Term itself = seen.seen(update.before(), system.initial().process());
             if (value != itself) {
                 line("  " + name(update, "") + " = " + Printer.print(value));
             }
@@ -108,8 +106,7 @@ final class SystemPrinter {
         line("  send:   " + send(round, seen));
         Map<Layout.Update, Term> changed = new LinkedHashMap<>();
         for (Layout.Update update : round.updates()) {
-            Term itself = Terms.apply(update.function(), List.copyOf(update.arguments()));
-            if (update.value() != itself) {
+            if (update.value() != update.before()) {
                 changed.put(update, seen.seen(update.value(), round.process()));
             }
         }

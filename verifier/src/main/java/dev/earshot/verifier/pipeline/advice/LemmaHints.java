@@ -98,7 +98,7 @@ final class LemmaHints {
             List<Term> stays = open.round().updates().stream()
                     .filter(update -> variable.functions().contains(update.function())
                             && spoken.contains(Tense.AFTER.of(update.function())))
-                    .flatMap(update -> Optional.of(Terms.apply(update.function(), List.copyOf(update.arguments())))
+                    .flatMap(update -> Optional.of(update.before())
                             .filter(before -> !before.equals(update.value()))
                             .map(before -> Terms.forAll(
                                     update.arguments(),

@@ -64,8 +64,7 @@ final class OpenCaseExample {
         List<Term> changes = new ArrayList<>();
         for (Layout.Update update : open.round().updates()) {
             if (spoken.contains(Tense.AFTER.of(update.function()))) {
-                Term before = Terms.apply(update.function(), List.copyOf(update.arguments()));
-                changes.add(Terms.exists(update.arguments(), Terms.not(Terms.eq(before, update.value()))));
+                changes.add(Terms.exists(update.arguments(), Terms.not(Terms.eq(update.before(), update.value()))));
             }
         }
         // the goal is a premise too, so that the structure has the fields that only the goal speaks of

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.pipeline.advice;
 
 import dev.earshot.verifier.logic.formula.Rewriting;
-import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
@@ -63,8 +62,7 @@ public final class SpecificationNotes {
     }
 
     private static boolean isOfStart(GuidedClaim constraint) {
-        return Rewriting.functions(constraint.at().get(0).formula()).stream()
-                .anyMatch(function -> function.role() == Role.INITIAL);
+        return Rewriting.speaksOfStart(constraint.at().get(0).formula());
     }
 
     /** Assumptions and conditions that are known to be possible in larger groups only. */

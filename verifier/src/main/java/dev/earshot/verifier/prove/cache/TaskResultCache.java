@@ -41,8 +41,7 @@ public final class TaskResultCache {
      * @param isLong whether it took a long attempt, so that it counts only while the budget allows one
      * @param hasGap whether the search of some small group gave up
      */
-    public record Proof(long effort, int alternative, boolean isLong, boolean hasGap) {
-    }
+    public record Proof(long effort, int alternative, boolean isLong, boolean hasGap) {}
 
     /**
      * A view of the store.

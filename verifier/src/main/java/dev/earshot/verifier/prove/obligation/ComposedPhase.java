@@ -208,7 +208,7 @@ public final class ComposedPhase {
         for (Labelled each : hypotheses) {
             if (each.equals(relation)) {
                 round.updates().stream()
-                        .filter(update -> !PhaseSymbols.keeps(update))
+                        .filter(update -> !update.keeps())
                         .forEach(update -> all.add(definition(step, relation.label(), update)));
             } else {
                 all.add(new Premise(at(step, each), definedBy(round, each).map(function -> at(step, function))));

@@ -57,11 +57,6 @@ final class PhaseSymbols {
         return system.rounds().get(places.place(first + step));
     }
 
-    /** Whether the update says that its function stays as it is. */
-    static boolean keeps(Layout.Update update) {
-        return update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments())));
-    }
-
     /** The formula about one round, or about the state at its start, as a formula about this step. */
     Term at(int step, Term formula) {
         return moved.computeIfAbsent(Map.entry(step, formula), any -> {
@@ -101,7 +96,7 @@ final class PhaseSymbols {
         int step = states.size();
         Map<Function, Function> earlier = step == 0 ? Map.of() : states.get(step - 1);
         Set<Function> kept = new HashSet<>();
-        round(step).updates().stream().filter(PhaseSymbols::keeps).forEach(update -> kept.add(update.function()));
+        round(step).updates().stream().filter(Layout.Update::keeps).forEach(update -> kept.add(update.function()));
 
         Map<Function, Function> symbols = new HashMap<>();
         for (Function field : system.functions()) {

@@ -2,7 +2,6 @@ package dev.earshot.verifier.prove.obligation;
 
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Rewriting;
-import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Term;
@@ -64,7 +63,7 @@ public final class Premises {
 
     /** Its operations count too: the formula of {@code x + 1 > x} has no x. */
     private static boolean isOfStart(GuidedClaim constraint) {
-        return constraint.at().get(0).terms().anyMatch(Premises::speaksOfStart);
+        return constraint.at().get(0).terms().anyMatch(Rewriting::speaksOfStart);
     }
 
     /** What is given of the initial state, as it was stated. */
@@ -211,7 +210,8 @@ public final class Premises {
      * The premises with the definition of the initial state, and what is given of it, if they or the goal speak of it.
      */
     List<Labelled> sinceStart(List<Labelled> premises, Term goal) {
-        if (!speaksOfStart(goal) && premises.stream().noneMatch(it -> speaksOfStart(it.formula()))) {
+        if (!Rewriting.speaksOfStart(goal)
+                && premises.stream().noneMatch(it -> Rewriting.speaksOfStart(it.formula()))) {
             return premises;
         }
         List<Labelled> all = new ArrayList<>(premises);
@@ -233,10 +233,6 @@ public final class Premises {
             round.operators().forEach(each -> terms.addAll(List.of(each.member(), each.key(), each.rank())));
         }
         return terms.stream().anyMatch(term -> Rewriting.functions(term).contains(function));
-    }
-
-    private static boolean speaksOfStart(Term term) {
-        return Rewriting.functions(term).stream().anyMatch(function -> function.role() == Role.INITIAL);
     }
 
     /** The invariants, those about null references first. */

@@ -12,16 +12,11 @@ import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.smt.ModelQuery;
 import dev.earshot.verifier.prove.smt.Outcome;
-import dev.earshot.verifier.prove.smt.ProofSearch;
 import dev.earshot.verifier.prove.smt.Prover;
-import dev.earshot.verifier.prove.smt.Prover.Patience;
-import dev.earshot.verifier.prove.smt.SmallGroups;
 import dev.earshot.verifier.prove.smt.numbers.LargeConstantSubstitutes;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**

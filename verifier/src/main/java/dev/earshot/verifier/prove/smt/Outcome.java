@@ -1,7 +1,6 @@
 package dev.earshot.verifier.prove.smt;
 
 import dev.earshot.verifier.logic.formula.structure.Structure;
-import java.util.List;
 import java.util.Optional;
 
 /** What the prover found out about a sequent. */
@@ -34,8 +33,7 @@ public sealed interface Outcome {
      * @param held within which bounds there is no counterexample; empty if nothing is known
      * @param effort the units used
      */
-    record Unknown(String leaf, String reason, Optional<Held> held, long effort) implements Outcome {
-    }
+    record Unknown(String leaf, String reason, Optional<Held> held, long effort) implements Outcome {}
 
     /**
      * That there is no counterexample in some small groups.

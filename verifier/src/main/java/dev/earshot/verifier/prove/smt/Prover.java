@@ -5,7 +5,6 @@ import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.prove.reduction.Tier;
-import dev.earshot.verifier.prove.smt.script.Script;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy.CaseSplitting;
 import dev.earshot.verifier.prove.smt.strategy.ProofStrategy.Premises;
@@ -354,8 +353,7 @@ public final class Prover {
         ProofSearch search = newSearch(effort::add);
         return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
                 ? new Outcome.Proved(effort.sum(), search.certificate())
-                : new Outcome.Unknown(
-                        search.failure(), search.reason(), Optional.empty(), effort.sum());
+                : new Outcome.Unknown(search.failure(), search.reason(), Optional.empty(), effort.sum());
     }
 
     /** Tries the short strategies alone, and searches no group. */

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.infer.auxiliary;
 
-import dev.earshot.verifier.store.ProofStore;
-import dev.earshot.verifier.variation.InferenceSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +28,9 @@ import dev.earshot.verifier.prove.obligation.StateCell;
 import dev.earshot.verifier.prove.smt.Outcome;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.Settings;
+import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.validation.PremiseCheck;
+import dev.earshot.verifier.variation.InferenceSettings;
 import dev.earshot.verifier.variation.Lateness;
 import java.util.List;
 import java.util.Set;

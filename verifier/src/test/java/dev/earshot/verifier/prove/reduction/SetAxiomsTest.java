@@ -1,6 +1,5 @@
 package dev.earshot.verifier.prove.reduction;
 
-import dev.earshot.verifier.prove.reduction.derivation.DerivationTrail;
 import static dev.earshot.verifier.logic.formula.Terms.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +18,7 @@ import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
 import dev.earshot.verifier.logic.formula.structure.Value;
+import dev.earshot.verifier.prove.reduction.derivation.DerivationTrail;
 import dev.earshot.verifier.prove.reduction.encoding.ClauseEncoding;
 import dev.earshot.verifier.prove.reduction.senders.SenderCountBounds;
 import java.util.ArrayList;
@@ -134,7 +134,8 @@ class SetAxiomsTest {
         Term manyAreHeard = Terms.le(Terms.integer(2), Terms.count(q, apply(HO, q, q)));
         Sets sets = new Sets(
                 ClauseEncoding.NARROW,
-                new SenderCountBounds(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()), new DerivationTrail());
+                new SenderCountBounds(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()),
+                new DerivationTrail());
         counts().forEach(sets::withoutCounts);
         sets.withoutCounts(Terms.count(q, Terms.and(apply(HO, p, q), Terms.eq(apply(SAID, p, q), apply(X, p)))));
         sets.withoutCounts(Terms.count(q, Terms.eq(apply(X_AFTER, q), apply(X, p))));

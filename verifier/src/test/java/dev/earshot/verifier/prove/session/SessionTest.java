@@ -1,7 +1,5 @@
 package dev.earshot.verifier.prove.session;
 
-import java.util.stream.Collectors;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Mailbox;
@@ -21,11 +19,13 @@ import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.SearchResult;
 import dev.earshot.verifier.prove.smt.Settings;
 import dev.earshot.verifier.prove.smt.SmallGroups;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
@@ -147,7 +147,8 @@ class SessionTest {
                     alone = OptionalInt.of(n);
                 }
             }
-            Optional<Integer> found = together.get(obligation.alternatives().get(0)).refuted().map(Outcome.Refuted::n);
+            Optional<Integer> found =
+                    together.get(obligation.alternatives().get(0)).refuted().map(Outcome.Refuted::n);
             assertThat(found)
                     .as(obligation.name())
                     .isEqualTo(alone.isPresent() ? Optional.of(alone.getAsInt()) : Optional.empty());

@@ -6,7 +6,6 @@ import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
-import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.EvaluationMeter;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
@@ -148,19 +147,11 @@ final class RandomRounds {
 
         Structure before = builder.build();
         for (Layout.Update update : round.updates()) {
-            builder.computed(Tense.AFTER.of(update.function()), at -> value(update, at, before));
+            builder.computed(Tense.AFTER.of(update.function()), at -> update.valueIn(before, at));
         }
         Function heard = round.arrival().isPresent() ? Vocabulary.SAFELY_HEARD : Vocabulary.HEARD;
         return builder.computed(Vocabulary.ALIVE_AFTER, at -> staysAlive(at.get(0), heard, before))
                 .build();
-    }
-
-    private static Value value(Layout.Update update, List<Value> at, Structure before) {
-        Map<Var, Value> variables = new HashMap<>();
-        for (int i = 0; i < at.size(); i++) {
-            variables.put(update.arguments().get(i), at.get(i));
-        }
-        return Evaluator.evaluate(update.value(), before, variables);
     }
 
     private static Value staysAlive(Value process, Function heard, Structure before) {

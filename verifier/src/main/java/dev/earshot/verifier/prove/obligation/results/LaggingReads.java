@@ -12,7 +12,6 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.GuidedClaim.At;
 import dev.earshot.verifier.logic.transition.GuidedClaim.Kind;
-import dev.earshot.verifier.logic.transition.Layout;
 import dev.earshot.verifier.logic.transition.OutputReading;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tense;
@@ -55,13 +54,9 @@ final class LaggingReads {
         Set<Function> kept = new HashSet<>(system.functions());
         system.rounds().stream()
                 .flatMap(round -> round.updates().stream())
-                .filter(LaggingReads::changes)
+                .filter(update -> !update.keeps())
                 .forEach(update -> kept.remove(update.function()));
         kept.forEach(function -> constant.addAll(List.of(function, Tense.AFTER.of(function))));
-    }
-
-    private static boolean changes(Layout.Update update) {
-        return !update.value().equals(Terms.apply(update.function(), List.<Term>copyOf(update.arguments())));
     }
 
     /**

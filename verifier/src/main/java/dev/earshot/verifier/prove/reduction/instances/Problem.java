@@ -86,7 +86,8 @@ final class Problem {
                 collect(named, central, any -> true);
             } else if (definitions.isDefining(formulas.get(i))) {
                 collect(named, central, any -> true);
-            } else if (isOfStart(formulas.get(i)) && !isOfStart(plain.goal().formula())) {
+            } else if (Rewriting.speaksOfStart(formulas.get(i))
+                    && !Rewriting.speaksOfStart(plain.goal().formula())) {
                 remote.add(named);
             } else if (hasKeys && boundsDefinedField(formulas.get(i))) {
                 remote.add(named);
@@ -117,10 +118,6 @@ final class Problem {
                 && test.arguments().stream().anyMatch(side -> side.free().isEmpty())
                 && test.arguments().stream()
                         .anyMatch(side -> side instanceof Apply field && definitions.hasEquation(field.symbol()));
-    }
-
-    private static boolean isOfStart(Term formula) {
-        return Rewriting.functions(formula).stream().anyMatch(it -> it.role() == Role.INITIAL);
     }
 
     ValueKinds kinds() {

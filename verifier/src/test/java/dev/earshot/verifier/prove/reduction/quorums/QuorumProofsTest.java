@@ -21,6 +21,7 @@ import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.reduction.Tier;
 import dev.earshot.verifier.prove.smt.Effort;
 import dev.earshot.verifier.prove.smt.Outcome;
+import dev.earshot.verifier.prove.smt.ProofEvidence;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.SearchResult;
 import dev.earshot.verifier.prove.smt.Settings;
@@ -126,7 +127,9 @@ class QuorumProofsTest {
     void a_second_solver_gets_the_instances_of_such_a_proof() {
         Outcome.Proved proof = (Outcome.Proved) prover.glance(step(spec -> backed(spec, 0)));
 
-        assertThat(ProofEvidence.of(prover, proof.certificate()).parts()).isNotEmpty().noneMatch(script -> script.text().contains("(forall"));
+        assertThat(ProofEvidence.of(prover, proof.certificate()).parts())
+                .isNotEmpty()
+                .noneMatch(script -> script.text().contains("(forall"));
     }
 
     private static void agree(Spec<Relay> spec, int fewer) {
