@@ -92,7 +92,8 @@ public final class Checks {
                         "a broken claim of %s among %d in %d runs of %d rounds, seed %d",
                         broken.name(), n, runs, rounds, SEED)
                 .isPresent();
-        return Shrinker.of(broken).shrink(sample.failure().get());
+        return Shrinker.of(broken)
+                .shrink(Trace.execute(broken, sample.failure().get().schedule()));
     }
 
     /** The name of the claim that is false at the end of the run. */

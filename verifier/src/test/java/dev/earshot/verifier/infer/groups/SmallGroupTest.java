@@ -40,7 +40,7 @@ class SmallGroupTest {
                 new Prover(Settings.USUAL),
                 group.size(),
                 new Sequent("votes", List.of(new Labelled("quorum", quorum)), all))) {
-            return solver.refute(formulas, all.formula()).structure().map(model -> {
+            return solver.refute(formulas, all.formula(), 1).structure().map(model -> {
                 Structure.Builder marked = model.get().toBuilder();
                 group.mark(marked);
                 return marked.build();
