@@ -4,6 +4,7 @@ import dev.earshot.experiments.table.CellSeparator;
 import dev.earshot.experiments.table.DecimalMark;
 import dev.earshot.experiments.table.SeparatorSniffer;
 import dev.earshot.experiments.table.TableReader;
+import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
@@ -243,9 +244,9 @@ final class DelayFileOptions {
         inferred.put(Name.DIRECTION, direction == Direction.ONE_WAY ? "one way" : "round trip");
     }
 
-    /** Whether the delays that were read are the halves of round trips. */
-    boolean areHalves() {
-        return direction == Direction.ROUND_TRIP;
+    /** The delay of a message, if these delays were read and are drawn at random. */
+    Delay ofMessage(Delay read) {
+        return direction == Direction.ROUND_TRIP ? RoundTripSplit.of(read) : read;
     }
 
     void noteColumn(ColumnLayout columns, int column) {
@@ -326,7 +327,8 @@ final class DelayFileOptions {
         Map<Name, String> all = new EnumMap<>(inferred);
         all.putAll(values);
         return new DelayFile.Reading(
-                links,
+                // a trace gives both directions the same half at the same time, and a matrix has split each link
+                isTrace() || isMatrix() ? links : Links.all(ofMessage(links.between(0, 1))),
                 summary,
                 all.entrySet().stream()
                         .map(option ->

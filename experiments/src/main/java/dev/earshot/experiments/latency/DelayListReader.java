@@ -148,7 +148,7 @@ final class DelayListReader {
             options.requireClock(
                     new DelayColumnChooser(columns).possibleTimes(column).map(columns::option));
         }
-        return options.reading(samples.links(options.areHalves()), summary(""));
+        return options.reading(samples.links(), summary(""));
     }
 
     private DelayFile.Reading timed(Optional<Integer> times) {

@@ -27,17 +27,14 @@ final class DelaySamples {
         return count;
     }
 
-    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does, or splits round trips. */
-    Links links(boolean areHalves) {
+    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does. */
+    Links links() {
         if (count == 0) {
             throw new IllegalArgumentException(file + " has no delays");
         }
         long[] all = count < nanos.length / 2 ? Arrays.copyOf(nanos, count) : nanos;
         int size = count;
-        if (areHalves) {
-            Arrays.sort(all, 0, size);
-            return Links.all(RoundTripSplit.ofSorted(all, size));
-        }
+
         return Links.all(random -> all[random.nextInt(size)]);
     }
 }

@@ -81,9 +81,7 @@ record LinkDelays(DelayMatrix matrix, DelayFileOptions options) {
         if (samples.length == 1) {
             return around(samples[0], sigma);
         }
-        Delay drawn = options.areHalves()
-                ? RoundTripSplit.ofSorted(LongStream.of(samples).sorted().toArray(), samples.length)
-                : random -> samples[random.nextInt(samples.length)];
+        Delay drawn = options.ofMessage(random -> samples[random.nextInt(samples.length)]);
         return random -> around(drawn.nanos(random), sigma).nanos(random);
     }
 

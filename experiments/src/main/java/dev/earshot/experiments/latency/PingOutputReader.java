@@ -306,7 +306,6 @@ final class PingOutputReader {
                         : "; " + LabelMatcher.count(leftOut, "other line") + " left out, from line " + firstUnread
                                 + " on");
         options.requireClock(Optional.of("1").filter(any -> hasTimestamps));
-        return clock.map(it -> it.reading(summary))
-                .orElseGet(() -> options.reading(samples.links(options.areHalves()), summary));
+        return clock.map(it -> it.reading(summary)).orElseGet(() -> options.reading(samples.links(), summary));
     }
 }

@@ -1,10 +1,8 @@
 package dev.earshot.experiments.latency;
 
-import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,7 +74,8 @@ final class WeightedDelays {
 
     /** Whether the weights never fall as the delays rise: in the whole table, or in each of its series. */
     boolean areWeightsSorted() {
-        NavigableMap<Long, Double> byDelay = byDelay();
+        NavigableMap<Long, Double> byDelay = new TreeMap<>();
+        IntStream.range(0, count).forEach(row -> byDelay.merge(nanos[row], weight(row), Double::sum));
         double highest = 0;
         double fall = 0;
         for (double weight : byDelay.values()) {
@@ -91,23 +90,6 @@ final class WeightedDelays {
                         && IntStream.of(continued).allMatch(row -> weight(row) >= weight(row - 1) - 1e-9 * total));
     }
 
-    private NavigableMap<Long, Double> byDelay() {
-        NavigableMap<Long, Double> weights = new TreeMap<>();
-        IntStream.range(0, count).forEach(row -> weights.merge(nanos[row], weight(row), Double::sum));
-        return weights;
-    }
-
-    private long median() {
-        double below = 0;
-        for (Map.Entry<Long, Double> row : byDelay().entrySet()) {
-            below += row.getValue();
-            if (2 * below >= total) {
-                return row.getKey();
-            }
-        }
-        throw new AssertionError("the weights add up to less than half their sum");
-    }
-
     private double weight(int row) {
         return cumulative[row] - (row == 0 ? 0 : cumulative[row - 1]);
     }
@@ -117,7 +99,7 @@ final class WeightedDelays {
             throw new IllegalArgumentException(file + " has no delay with a weight above 0");
         }
         options.noteLost(lost, total);
-        Delay delays = random -> {
+        return Links.all(random -> {
             double drawn = random.nextDouble() * total;
             int low = 0;
             int high = count - 1;
@@ -130,7 +112,6 @@ final class WeightedDelays {
                 }
             }
             return nanos[low];
-        };
-        return Links.all(options.areHalves() ? RoundTripSplit.of(delays, median()) : delays);
+        });
     }
 }

@@ -37,7 +37,7 @@ class DelayListReaderTest {
             2¶3¶3¶9¶700                                        :: ms :: 2 3 9 700
             120¶12.125¶99                                      :: ms :: 12.125 99 120
             ms,retries¶10,0¶20,4¶30,1                          :: ms, weights none, column ms :: 10 20 30
-            h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 4
+            h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 3
             0,3¶0,6¶0,25                                       :: ms :: 0.25 0.3 0.6
             12,5¶13¶14,25                                      :: ms, weights none :: 12.5 13 14.25
             Latenz¶12,5¶17,25                                  :: ms :: 12.5 17.25
@@ -56,7 +56,7 @@ class DelayListReaderTest {
             8¶3                                                :: 0.5ms :: 1.5 4
             8¶3                                                :: 0,5 ms :: 1.5 4
             8¶3                                                :: 500us :: 1.5 4
-            8¶3                                                :: ms, round trip :: 1.5 6.5
+            8¶3                                                :: ms, round trip :: 1.5 4
             seq,rtt_ms¶1,70.5¶2,60                             :: ms, one way :: 60 70.5
             rtt_ms,seq¶70.5,1¶60,2                             :: ms, one way :: 60 70.5
             rtt_ms,loss¶70,1%¶60,2%                            :: ms, one way, lost ignored :: 60 70

@@ -17,7 +17,7 @@ class DoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            rtt¶4¶2                                     :: 10ms              :: round trip      :: 10 30
+            rtt¶4¶2                                     :: 10ms              :: round trip      :: 10 20
             latency_ms,density¶1,0.6¶2,0.3¶10,0.1       :: ms, column 1                :: weights none    :: 1 2 10
             time_ms¶2¶3¶9                               :: ms                :: weights none    :: 2 3 9
             latency_ms,count¶1,600¶2,900¶10,900         :: ms, weights count :: cumulative      :: 1 2

@@ -37,10 +37,10 @@ class PingOutputReaderTest {
                 "h : 4.00 - 8.00",
                 "h is alive (4.00 ms)¶h is unreachable¶h is alive (8.00 ms)"
             })
-    void each_reply_counts_once_and_is_split(String text) {
+    void each_reply_counts_once_and_is_halved(String text) {
         DelayFile.Reading reading = SavedDelayFile.list(folder, text, "ms");
 
-        assertThat(SavedDelayFile.shares(reading)).containsOnlyKeys(2.0, 6.0);
+        assertThat(SavedDelayFile.shares(reading)).containsOnlyKeys(2.0, 4.0);
         assertThat(reading.summary())
                 .isEqualTo("2 pings of h, round trips halved to one way, 2 to 4 ms; 1 lost and left out"
                         + (text.contains("DUP") ? "; 1 duplicate left out" : ""));

@@ -69,9 +69,15 @@ class RoundTripSplitTest {
 
         double[] trips = roundTrips(SavedDelayFile.list(folder, text, ""));
 
-        assertThat(shareAbove(measured[1799], trips)).isCloseTo(0.1, withinPercentage(15));
+        assertThat(shareAbove(measured[1899], trips)).isCloseTo(0.05, withinPercentage(15));
         // both directions may be slow at once, which adds a little to the far tail
         assertThat(shareAbove(measured[1979], trips)).isBetween(0.01, 0.013);
+    }
+
+    @Test
+    void jitter_without_spikes_is_only_halved(@TempDir Path folder) {
+        assertThat(SavedDelayFile.shares(SavedDelayFile.list(folder, "rtt_ms¶18¶24¶16¶22¶20", "")))
+                .containsOnlyKeys(8.0, 9.0, 10.0, 11.0, 12.0);
     }
 
     @Test
