@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -155,8 +156,8 @@ public final class Inputs {
      * Refuses an input that no proof covers. Every engine asks this for each of its processes.
      *
      * @param process the index of its process, among n
-     * @throws IllegalArgumentException if it is null, unless inputs are {@code Void}, holds null, or names a process
-     *     outside the group
+     * @throws IllegalArgumentException if it is null, unless inputs are {@code Void}, holds null, names a process
+     *     outside the group, or has an {@code Optional} as the value of a type variable
      * @hidden
      */
     @Internal
@@ -174,6 +175,16 @@ public final class Inputs {
                     process,
                     "is about a process outside p0..p" + (n - 1) + "; the claims do not cover such runs");
         }
+        // such a proof counts every value in distinct(), which skips an empty option
+        CompositeValues.forEachOfVariable(declared, input, (variable, value) -> {
+            if (value instanceof Optional<?>) {
+                throw uncovered(
+                        input,
+                        process,
+                        "gives " + variable.getName() + " an Optional, which proofs for any " + variable.getName()
+                                + " do not cover; wrap it in a record, or verify and run a subclass that names the type");
+            }
+        });
     }
 
     private static IllegalArgumentException uncovered(Object input, int process, String fault) {
