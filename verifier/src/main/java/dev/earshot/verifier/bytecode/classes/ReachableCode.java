@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,13 @@ public final class ReachableCode {
             "update(Ldev/earshot/specs/Mailbox;)V",
             "enough(Ldev/earshot/specs/Mailbox;)Z");
 
+    /** The classes, and the methods of {@code Class}, by which code can run other code without naming it. */
+    private static final Pattern REFLECTIVE_CLASS = Pattern.compile(
+            "java/lang/reflect/(?!Array$).*|java/lang/invoke/MethodHandles.*|java/.*ClassLoader|java/util/ServiceLoader");
+
+    private static final Pattern REFLECTIVE_METHOD =
+            Pattern.compile("forName\\(.*\\)Ljava/lang/Class;|newInstance\\(\\)Ljava/lang/Object;");
+
     /** The classes of the JDK whose text is their whole content. */
     private static final Set<Class<?>> PLAIN = Set.of(
             String.class,
@@ -74,7 +82,8 @@ public final class ReachableCode {
     /**
      * What was found.
      *
-     * @param hash empty if some code or object cannot be identified, as a lambda that is not serializable
+     * @param hash empty if some code or object cannot be identified, as a lambda that is not serializable, or
+     *     what reflection calls
      * @param constants the integers, as {@code Long}, and the strings in that code
      */
     public record Digest(Optional<String> hash, Set<Object> constants) {}
@@ -275,6 +284,7 @@ public final class ReachableCode {
                 }
                 for (String name : piece.owners) {
                     if (named.add(List.of(loader, name, false))) {
+                        isComplete &= !REFLECTIVE_CLASS.matcher(name).matches();
                         use(name, loader, false);
                     }
                 }
@@ -285,6 +295,7 @@ public final class ReachableCode {
                 }
             }));
         } while (!unfollowed.isEmpty());
+        isComplete &= calls.stream().noneMatch(REFLECTIVE_METHOD.asMatchPredicate());
     }
 
     private void use(String internal, ClassLoader loader, boolean hasObjects) {

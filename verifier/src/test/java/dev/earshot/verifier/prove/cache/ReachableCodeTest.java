@@ -146,6 +146,25 @@ class ReachableCodeTest {
     }
 
     @Test
+    void code_that_reaches_reflection_has_no_hash() throws Exception {
+        Path place = Files.createTempDirectory(folder, "classes");
+        String source = SOURCE.replace("class Helper {", """
+            class Helper {
+                static {
+                    try { Class.forName("Unrelated"); } catch (ClassNotFoundException e) { throw new Error(e); }
+                }
+            """);
+        ClassLoader loader =
+                Compilers.javac(List.of(Files.writeString(place.resolve("Outer.java"), source)), place, "-g");
+
+        ProtocolCodeDigests code = new ProtocolCodeDigests(Protocol.of(loader.loadClass("Outer$Sum"), Map.of()));
+
+        assertThat(code.ofRound(0).hash()).isEmpty();
+        assertThat(code.ofAll().hash()).isEmpty();
+        assertThat(code.ofRound(1).hash()).isPresent();
+    }
+
+    @Test
     void the_constants_are_those_of_the_code_that_can_run() {
         assertThat(original.get("first").constants()).contains(11L, 13L, 21L).doesNotContain(12L, 22L, 24L);
     }
