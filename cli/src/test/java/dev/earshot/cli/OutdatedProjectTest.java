@@ -280,6 +280,46 @@ class OutdatedProjectTest {
         assertDiffers("far/Audit.class", sample(folder, code));
     }
 
+    @Tag("medium")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void times_do_not_vouch_for_classes_whose_sources_cannot_be_compiled(boolean isProject) throws IOException {
+        if (!isProject) {
+            Files.delete(folder.resolve("pom.xml"));
+        }
+        write(SWITCHES, switches(false));
+        build(STILL, SWITCHES);
+        write(SWITCHES, switches(true).replace("class", "@processor.Generated class"));
+        rewriteClasses();
+
+        assertRefused(
+                "the sources of own.Still do not compile here, so its classes may be outdated; put the libraries that"
+                        + " they need on --classpath, or let the project's script or the build plugin run the command;"
+                        + " to use the classes as they are, copy them to a folder without sources, and run it there",
+                sample(folder, "Still", "-cp", CLASSES));
+    }
+
+    @Tag("medium")
+    @Test
+    void classes_are_refused_if_the_search_for_their_source_is_cut_short() throws IOException {
+        Files.delete(folder.resolve("pom.xml"));
+        write(SWITCHES, switches(false));
+        build(STILL, SWITCHES);
+        Path many = Files.createDirectory(folder.resolve("many"));
+        for (int i = 0; i < 5_000; i++) {
+            Files.createFile(many.resolve("file" + i));
+        }
+        assertAccepted(0, "Still", "-cp", CLASSES);
+
+        Files.move(folder.resolve("src"), many.resolve("elsewhere"));
+
+        assertRefused(
+                "the working directory has more than 5000 files and folders, too many to search for Still.java, so"
+                        + " the classes in 'target/classes' may be outdated; run the command in the folder of their"
+                        + " sources, or name the algorithm's source file without them",
+                sample(folder, "Still", "-cp", CLASSES));
+    }
+
     private void rewriteClasses() throws IOException {
         try (Stream<Path> files = Files.walk(folder.resolve(CLASSES))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

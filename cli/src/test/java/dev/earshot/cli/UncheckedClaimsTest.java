@@ -283,6 +283,7 @@ class UncheckedClaimsTest {
         compile(writeStill(), write("far/Audit.java", AUDIT.replace("/*MORE*/", "void use(Absent it) {}")));
         Files.delete(folder.resolve("classes/far/Absent.class"));
         Files.delete(folder.resolve("far/Absent.java"));
+        Files.delete(folder.resolve("far/Audit.java"));
 
         assertThat(earshot("sample Still --n 2").err()).contains(OFFER);
     }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether classes outside a project's folders are those of the sources near them. The sources must compile to the same
- * class files. Where they do not compile here, times decide: a class may hold a constant of any library, or source below the
- * root of its own, so none of those may be newer than it.
+ * class files. Times only name the likely cause, since a copy gives old classes new times: a class may hold a
+ * constant of any library, or of any source below the root of its own.
  */
 final class LooseClassCheck {
     private LooseClassCheck() {}
@@ -58,7 +58,7 @@ final class LooseClassCheck {
                 .filter(input -> compiled.filter(FileTimes.of(input)::isAfter).isPresent())
                 .findFirst()
                 .map(input -> message(input, own, console.directory()))
-                .or(() -> result.different().isEmpty() ? Optional.empty() : Optional.of(result.difference()));
+                .or(() -> Optional.of(result.doubt(type)));
     }
 
     private static String message(Path changed, List<Path> places, Path directory) {

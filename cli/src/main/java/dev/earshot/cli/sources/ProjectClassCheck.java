@@ -18,18 +18,25 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>the inputs and classes are as the project's script has left them ({@link ProjectLibraries});
  *   <li>in Maven's plugin, the times are those of a build that has missed nothing ({@link ClassAges});
- *   <li>the sources compile to the same class files ({@link SourceComparison});
- *   <li>only the build can compile the sources, and no input is newer than any class.
+ *   <li>the sources compile to the same class files ({@link SourceComparison}).
  * </ol>
  *
- * <p>Times come last, since a copy of the project gives old classes new times.
+ * <p>Times alone show nothing, since a copy of the project gives old classes new times.
  */
 final class ProjectClassCheck {
+    /** Who has chosen the folders and jars. */
+    enum Chooser {
+        BUILD,
+        /** They are those of the project. {@link BuildDependence} refuses sources that need the build. */
+        EARSHOT,
+        USER
+    }
+
     private final Console console;
     private final Project project;
     private final List<Path> places;
     private final List<Path> named;
-    private final boolean areOfBuild;
+    private final Chooser chooser;
     private final Set<Comparison> passed = new HashSet<>();
 
     /** A class that was compared with the sources when they had these times. */
@@ -38,10 +45,9 @@ final class ProjectClassCheck {
     /**
      * @param places the folders and jars that the command loads, apart from the project's libraries
      * @param named the source files that the command has compiled against those
-     * @param areOfBuild whether a build has chosen the places, and not the user
      */
-    ProjectClassCheck(Console console, Project project, List<Path> places, List<Path> named, boolean areOfBuild) {
-        this.areOfBuild = areOfBuild;
+    ProjectClassCheck(Console console, Project project, List<Path> places, List<Path> named, Chooser chooser) {
+        this.chooser = chooser;
         this.console = console;
         this.project = project;
         this.places = places;
@@ -50,6 +56,7 @@ final class ProjectClassCheck {
 
     /** Why the class, or one that it uses, may be outdated, and what to do; empty if all are current. */
     Optional<String> doubt(Class<?> type) {
+        boolean areOfBuild = chooser == Chooser.BUILD;
         List<Path> changed = new ClassAges(project, givenLibraries()).changedInputs();
         Comparison comparison =
                 new Comparison(type, changed.stream().map(FileTimes::of).toList());
@@ -69,6 +76,12 @@ final class ProjectClassCheck {
                 ages.uncompiledSources().stream().filter(isOnClassPath).toList();
         SourceComparison sources = new SourceComparison(now, uncompiled, named);
         TrialCompilation.Result result = sources.of(type, libraries(type), isOnClassPath);
+        if (changed.isEmpty()
+                && chooser == Chooser.USER
+                && !result.isComplete()
+                && !now.tree().named(ClassOrigin.sourceFile(type)).isEmpty()) {
+            return Optional.of(result.doubt(type));
+        }
         if (changed.isEmpty() ? result.different().isEmpty() : sources.areCurrent(result)) {
             passed.add(comparison);
             return Optional.empty();
@@ -77,7 +90,7 @@ final class ProjectClassCheck {
                 .flatMap(List::stream)
                 .min((one, other) -> Boolean.compare(named.contains(one), named.contains(other)))
                 .map(cause -> message(cause, ages))
-                .orElseGet(result::difference));
+                .orElseGet(() -> result.doubt(type)));
     }
 
     private boolean isLeftByScript(Class<?> type, Project now) {

@@ -153,7 +153,14 @@ public final class StaleClassCheck {
                 project.map(Project::root).orElse(place),
                 unused -> project.or(() -> Project.ofClasses(place, console))
                         .map(it -> new ProjectClassCheck(
-                                console, it, places, areDependent ? named : List.of(), areOfBuild)));
+                                console, it, places, areDependent ? named : List.of(), chooser())));
+    }
+
+    private ProjectClassCheck.Chooser chooser() {
+        if (areOfBuild) {
+            return ProjectClassCheck.Chooser.BUILD;
+        }
+        return project.isPresent() ? ProjectClassCheck.Chooser.EARSHOT : ProjectClassCheck.Chooser.USER;
     }
 
     private boolean hasSource(Class<?> type, Project own) {
@@ -243,7 +250,23 @@ public final class StaleClassCheck {
                 .filter(fits)
                 .findFirst()
                 .map(source -> List.of(source))
-                .orElseGet(() -> filesNamed(name).stream().filter(fits).toList());
+                .orElseGet(() -> {
+                    requireWholeSearch(type, place);
+                    return filesNamed(name).stream().filter(fits).toList();
+                });
+    }
+
+    /** A jar is also run far from any source, as by a deployed member. */
+    private void requireWholeSearch(Class<?> type, Path place) {
+        if (Files.isDirectory(place)
+                && !place.startsWith(console.caches())
+                && !tree().isComplete()
+                && !isOfEarshot(type)) {
+            throw new InputException("the working directory has more than " + MAX_ENTRIES
+                    + " files and folders, too many to search for " + ClassOrigin.sourceFile(type)
+                    + ", so the classes in '" + shown(place) + "' may be outdated; run the command in the folder of"
+                    + " their sources, or name the algorithm's source file without them");
+        }
     }
 
     /** The cache has copies of sources, and may lie below the working directory. */

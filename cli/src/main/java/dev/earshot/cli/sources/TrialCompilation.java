@@ -49,8 +49,14 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
             return isComplete && different.isEmpty();
         }
 
-        /** The error for classes that are not equal. */
-        String difference() {
+        /** The error for classes that are not all equal. */
+        String doubt(Class<?> type) {
+            if (different.isEmpty()) {
+                return "the sources of " + type.getName() + " do not compile here, so its classes may be outdated; put"
+                        + " the libraries that they need on --classpath, or let the project's script or the build"
+                        + " plugin run the command; to use the classes as they are, copy them to a folder without"
+                        + " sources, and run it there";
+            }
             return "'" + different.iterator().next()
                     + "' is missing, or is not what the sources compile to, so the classes"
                     + " are outdated or come from another compiler; delete them and compile again with this JDK, or name"
