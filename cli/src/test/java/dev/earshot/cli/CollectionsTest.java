@@ -250,19 +250,23 @@ class CollectionsTest {
 
     @Test
     @Tag("medium")
-    void an_order_that_differs_between_jvms_is_named() {
-        assertThat(HashOrderCheck.warning(flood(0, spec -> {}))).isEmpty();
+    void an_order_that_differs_between_jvms_is_refused() {
         String flood = Flood.class.getName();
-        assertThat(earshot("simulate " + flood + " -P fault=2 --n 2 --limit 20ms")
-                        .err())
-                .startsWith("warning: in Flood.Step");
-        assertThat(earshot("experiment --set protocol=" + flood + "(fault=2) --set limit=20ms --set repetitions=1")
-                        .err())
-                .startsWith("warning: in Flood.Step");
-        for (int fault : List.of(2, 3)) {
-            assertThat(HashOrderCheck.warning(flood(fault, spec -> {})))
-                    .contains(
-                            "in Flood.Step, field first differs between JVMs, so runs cannot be replayed. The usual cause is iterating over Set.of, Set.copyOf, Map.of, Map.copyOf, or a hash table with enums in its keys. Sort the elements, or use a TreeSet, TreeMap or EnumMap.");
+        String dependence = "in Flood.Step, field first differs between JVMs, so a result would hold in this JVM only."
+                + " The usual cause is iterating over Set.of, Set.copyOf, Map.of, Map.copyOf, or a hash table with"
+                + " enums in its keys. Sort the elements, or use a TreeSet, TreeMap or EnumMap.";
+
+        assertThat(HashOrderCheck.dependence(flood(0, spec -> {}))).isEmpty();
+        assertThat(HashOrderCheck.dependence(flood(3, spec -> {}))).contains(dependence);
+        for (String command : List.of(
+                "explore " + flood + " -P fault=2 --n 2",
+                "simulate " + flood + " -P fault=2 --n 2 --limit 20ms",
+                "experiment --set protocol=" + flood + "(fault=0)," + flood + "(fault=2) --set limit=20ms"
+                        + " --set repetitions=1")) {
+            var ran = earshot(command);
+
+            assertThat(ran.err()).as(command).isEqualTo("error: " + dependence + "\n");
+            assertThat(ran.exit()).isEqualTo(3);
         }
     }
 

@@ -81,12 +81,12 @@ final class ExperimentLoader {
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(
                         setting.protocol(), experiment.axes().getOrDefault(Key.ADVERSARY, List.of())));
-        Set<Class<?>> tested = new HashSet<>();
+        Set<List<?>> tested = new HashSet<>();
         for (var setting : experiment.settings()) {
             requireAcknowledged(setting);
-            if (tested.add(setting.protocol().type())) {
+            if (tested.add(List.of(setting.protocol().type(), setting.protocol().parameters()))) {
                 Protocols.noteLeftOut(setting.protocol(), console);
-                Protocols.warnOfHashOrder(setting.protocol(), console);
+                Protocols.checkRuns(setting.protocol(), console);
             }
         }
         return experiment;

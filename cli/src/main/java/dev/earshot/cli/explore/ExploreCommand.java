@@ -257,7 +257,7 @@ public final class ExploreCommand implements Command, ReportingCommand {
             }
             Protocol<?> protocol = Protocols.make(type, parameters.values(type, group.n), group.n);
             Protocols.noteLeftOut(protocol, console);
-            Protocols.warnOfHashOrder(protocol, console);
+            Protocols.checkRuns(protocol, console);
             if (!protocol.inputs().isKnown()) {
                 throw new InputException("inputs of " + protocol.name() + " are of "
                         + protocol.inputs().type()

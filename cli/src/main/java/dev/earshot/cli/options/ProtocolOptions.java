@@ -30,7 +30,7 @@ public final class ProtocolOptions {
     public Protocol<?> load(Console console, int n) {
         Protocol<?> protocol = make(console, n);
         Protocols.noteLeftOut(protocol, console);
-        Protocols.warnOfHashOrder(protocol, console);
+        Protocols.checkRuns(protocol, console);
         return protocol;
     }
 

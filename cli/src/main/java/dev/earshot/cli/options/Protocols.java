@@ -199,15 +199,26 @@ public final class Protocols {
         }
     }
 
-    /** Warns on standard error if a user's algorithm omits a round, or is seen to run differently in another JVM. */
-    public static void warnOfHashOrder(Protocol<?> protocol, Console console) {
+    /**
+     * Warns on standard error if a user's algorithm omits a round.
+     *
+     * @throws InputException if it is seen to run differently in another JVM
+     */
+    public static void checkRuns(Protocol<?> protocol, Console console) {
         // a revision may say that the code has side effects
         RoundProcess.Revision revision = protocol.type().getAnnotation(RoundProcess.Revision.class);
-        if (!ClassOrigin.isOfCatalogue(protocol.type()) && (revision == null || revision.compareBehaviour())) {
-            HashOrderCheck.warning(protocol).ifPresent(warning -> console.err().println("warning: " + warning));
-            OmittedRounds.of(protocol.type(), protocol.rounds())
-                    .forEach(warning -> console.err().println("warning: " + warning));
+        if (ClassOrigin.isOfCatalogue(protocol.type()) || (revision != null && !revision.compareBehaviour())) {
+            return;
         }
+        try {
+            HashOrderCheck.dependence(protocol).ifPresent(dependence -> {
+                throw new InputException(dependence);
+            });
+        } catch (HashOrderCheck.Untested e) {
+            console.err().println("warning: " + e.getMessage());
+        }
+        OmittedRounds.of(protocol.type(), protocol.rounds())
+                .forEach(warning -> console.err().println("warning: " + warning));
     }
 
     /** The first members of all data about an algorithm: which one it is, the hash of its class files, and their origin. */

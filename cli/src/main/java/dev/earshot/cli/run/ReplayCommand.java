@@ -106,7 +106,7 @@ public final class ReplayCommand extends Question {
                                 + "; name its .java file too, or add its classes to --classpath"));
         Protocol<?> protocol = Protocols.load(type, recorded.parameters(), recorded.n());
         Protocols.noteLeftOut(protocol, console);
-        Protocols.warnOfHashOrder(protocol, console);
+        Protocols.checkRuns(protocol, console);
         Recording recording = recorded.decode(protocol, path.loader());
         return replayed(console, protocol, recording, recorded.lasso(recording), recorded.migration(protocol));
     }

@@ -40,8 +40,21 @@ public final class HashOrderCheck {
 
     private HashOrderCheck() {}
 
-    /** A warning that names the first step that differs between the copies, if one does. */
-    public static Optional<String> warning(Protocol<?> protocol) {
+    /** The copies could not be made or run. */
+    public static final class Untested extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Untested(Protocol<?> protocol, Throwable cause) {
+            super(protocol.name() + " was not tested for dependence on hash order: " + cause.getMessage(), cause);
+        }
+    }
+
+    /**
+     * A message that names the first step that differs between the copies, if one does.
+     *
+     * @throws Untested as when inputs cannot be generated
+     */
+    public static Optional<String> dependence(Protocol<?> protocol) {
         List<Class<?>> classes = CodeIdentity.Used.by(protocol.type()).stream()
                 .filter(type -> !type.getName().startsWith(Spec.class.getPackageName() + "."))
                 .toList();
@@ -63,13 +76,13 @@ public final class HashOrderCheck {
             }
             return Optional.empty();
         } catch (ClassNotFoundException | LinkageError | ProtocolException | IllegalArgumentException e) {
-            return Optional.of(protocol.name() + " was not tested for dependence on hash order: " + e.getMessage());
+            throw new Untested(protocol, e);
         }
     }
 
     private static String text(Protocol<?> protocol, Seen seen) {
         return "in " + protocol.name() + "." + seen.round + ", " + seen.what
-                + " differs between JVMs, so runs cannot be replayed. The usual cause is iterating over Set.of, Set.copyOf, Map.of, Map.copyOf, or a hash table with enums in its keys. Sort the elements, or use a TreeSet, TreeMap or EnumMap.";
+                + " differs between JVMs, so a result would hold in this JVM only. The usual cause is iterating over Set.of, Set.copyOf, Map.of, Map.copyOf, or a hash table with enums in its keys. Sort the elements, or use a TreeSet, TreeMap or EnumMap.";
     }
 
     /** Reads the bytes as text, so that an algorithm without sets and maps does not pay for a parser. */
