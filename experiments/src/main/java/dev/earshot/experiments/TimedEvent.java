@@ -78,9 +78,14 @@ public record TimedEvent(
         return new TimedEvent(value, trace.first(), trace.last(), 0, trace.period(), Long.MAX_VALUE, window -> 1, true);
     }
 
+    /** Whether some warm-up leaves it unmeasured, since it does not recur for ever. */
+    public boolean canBeHidden() {
+        return until < Long.MAX_VALUE;
+    }
+
     /** Whether a warm-up that ends at this time leaves it unmeasured, however long the run is. */
     boolean isHiddenUntil(double start) {
-        return (double) first < start && until < Long.MAX_VALUE && (double) until < start;
+        return (double) first < start && canBeHidden() && (double) until < start;
     }
 
     /** If the warm-up has met it, the window must hold a whole period. */

@@ -86,23 +86,25 @@ final class RepeatFolder {
         }
     }
 
-    /** Whether the results have copies with the name of this file, and none with its content. */
-    static boolean differsFromCopy(Path file, Path results) {
+    /** The copies among the results that have the name of this file. */
+    static List<Path> copiesOf(Path file, Path results) {
         if (!Files.isDirectory(results.resolve(NAME))) {
-            return false;
+            return List.of();
         }
         try (Stream<Path> files = Files.walk(results.resolve(NAME))) {
-            List<Path> copies = files.filter(
-                            it -> Objects.equals(it.getFileName(), file.getFileName()) && Files.isRegularFile(it))
+            return files.filter(it -> Objects.equals(it.getFileName(), file.getFileName()) && Files.isRegularFile(it))
                     .toList();
-            for (Path copy : copies) {
-                if (Files.mismatch(copy, file) < 0) {
-                    return false;
-                }
-            }
-            return !copies.isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException("the copies in " + results.resolve(NAME) + " cannot be read", e);
+        }
+    }
+
+    /** Whether the copy has the content of the file. */
+    static boolean isCopy(Path copy, Path file) {
+        try {
+            return Files.mismatch(copy, file) < 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(copy + " cannot be compared with " + file, e);
         }
     }
 

@@ -106,15 +106,27 @@ final class StoredExperiment {
      * their folder stand in for it.
      */
     Optional<String> doubtByCopies(Path folder) {
-        return doubt(false)
-                .or(() -> classes.compiledSources().stream()
-                        .filter(source -> !uncompared().isEmpty() && RepeatFolder.differsFromCopy(source, folder))
-                        .map(source -> source.getFileName() + " differs from its copy in " + RepeatFolder.NAME)
-                        .findFirst());
+        List<String> values = uncompared();
+        return doubt(false).or(() -> values.isEmpty() ? Optional.empty() : doubtOfSources(values, folder));
+    }
+
+    private Optional<String> doubtOfSources(List<String> values, Path folder) {
+        String unknown = "runs up to 0.9.0 have no hash of " + String.join(" or ", values) + ", and "
+                + RepeatFolder.NAME + " has no copy of its sources";
+        for (Path source : classes.compiledSources()) {
+            List<Path> copies = RepeatFolder.copiesOf(source, folder);
+            if (copies.stream().noneMatch(copy -> RepeatFolder.isCopy(copy, source))) {
+                return Optional.of(
+                        copies.isEmpty()
+                                ? unknown
+                                : source.getFileName() + " differs from its copy in " + RepeatFolder.NAME);
+            }
+        }
+        return Optional.of(unknown).filter(any -> values.stream().anyMatch(classes::usesPrecompiled));
     }
 
     /** The values whose classes are here, and of which such runs have no hash to compare with. */
-    List<String> uncompared() {
+    private List<String> uncompared() {
         List<String> values = new ArrayList<>(experiment.changedSince(hashes, true));
         values.removeAll(experiment.changedSince(hashes, false));
         return values;

@@ -115,7 +115,7 @@ final class StoredFolder {
         if (inputs.obstacle().isEmpty()) {
             copies.apply(inputs.experiment(), inputs.classes()).write(folder, StudyReport.version());
         }
-        return report(console, report, List.of());
+        return answer(console, report, summary);
     }
 
     /** Reports the runs of another Earshot, with what they leave open. */
@@ -132,22 +132,16 @@ final class StoredFolder {
         boolean hasHashes = summary.settings().stream()
                 .flatMap(it -> it.runs().stream())
                 .anyMatch(run -> !Double.isNaN(run.measured().get(Metric.LENGTH)));
-        if (!hasHashes && !inputs.uncompared().isEmpty()) {
-            console.err()
-                    .println("note: runs up to 0.9.0 have no hash that tells whether "
-                            + String.join(" or ", inputs.uncompared())
-                            + " has changed; the figures are those of the classes of that time");
-        }
-        (hasHashes ? inputs.doubt() : inputs.doubtByCopies(folder))
-                .ifPresent(doubt -> lacking.add("the runs may be of other classes or files, since " + doubt));
+        Optional<String> doubt = hasHashes ? inputs.doubt() : inputs.doubtByCopies(folder);
+        doubt.ifPresent(cause -> lacking.add("the runs may be of other classes or files, since " + cause));
         if (!lacking.isEmpty()) {
             lacking.add(
                     "only the Earshot that made the runs adds to them, so finish with that release, or use --replace");
         }
-        return report(console, report, lacking);
+        return answer(console, report, (doubt.isPresent() ? summary.ofOtherCode() : summary).lacking(lacking));
     }
 
-    private Answer report(Console console, StudyReport report, List<String> lacking) {
+    private Answer answer(Console console, StudyReport report, Summary runs) {
         if (isComplete && study.hasSameValues() && study.isUnsealed()) {
             study.seal();
         }
@@ -159,7 +153,7 @@ final class StoredFolder {
                             + (UNKNOWN.equals(release) ? "another Earshot" : "the Earshot " + release)
                             + ", which made the runs; --replace measures them anew");
         }
-        Summary all = summary.lacking(lacking).lacking(inputs.lacking());
+        Summary all = runs.lacking(inputs.lacking());
         // the files of a folder number its settings alike
         return study.hasSameValues() ? report.write(all, environment) : report.unwritten(all, environment);
     }

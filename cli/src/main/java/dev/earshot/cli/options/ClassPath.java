@@ -152,7 +152,7 @@ public final class ClassPath {
                     + "; name a file with a concrete subclass of RoundProcess");
         }
         throw new InputException(
-                "'" + source + "' has " + runnable.size() + " protocols: " + String.join(", ", runnable)
+                "'" + source + "' has " + runnable.size() + " algorithms: " + String.join(", ", runnable)
                         + "; name one, as in " + ShellWords.line(List.of(runnable.get(0), "--classpath", source)));
     }
 
@@ -175,9 +175,23 @@ public final class ClassPath {
     public void checkClassesIn(List<SettingLine> settings) {
         settings.stream()
                 .flatMap(setting -> setting.values().stream())
-                .flatMap(value -> NAMED_CLASS.matcher(value.text()).results())
-                .flatMap(named -> uninitialised(named.group(1)).stream())
+                .flatMap(value -> classesIn(value.text()))
                 .forEach(this::checkAge);
+    }
+
+    /** Whether the value of a setting names a class that is in a jar or a folder, or that uses one of those. */
+    public boolean usesPrecompiled(String value) {
+        List<Path> precompiled = places.keySet().stream()
+                .skip(compilation.isPresent() ? 1 : 0)
+                .map(place -> place.toAbsolutePath().normalize())
+                .toList();
+        return classesIn(value)
+                .flatMap(type -> CodeIdentity.places(type).stream())
+                .anyMatch(precompiled::contains);
+    }
+
+    private Stream<Class<?>> classesIn(String value) {
+        return NAMED_CLASS.matcher(value).results().flatMap(named -> uninitialised(named.group(1)).stream());
     }
 
     private void checkAge(Class<?> type) {

@@ -169,6 +169,23 @@ class UpgradedStudyTest {
         assertKeeps("runs.csv", "instances.csv", "experiment.txt", "repeat/run.sh", "repeat/Growing.java");
     }
 
+    @Test
+    void without_the_copy_of_its_policy_it_shows_its_figures_and_names_no_winner() throws IOException {
+        copy("own");
+        Files.delete(study.resolve("begun/repeat/Growing.java"));
+
+        CommandResult opened = CommandResult.in(study, command());
+
+        assertThat(opened.out())
+                .contains(
+                        "since runs up to 0.9.0 have no hash of class:Growing(20ms), and repeat has no copy of its"
+                                + " sources\n",
+                        "RESULT runs=6 ");
+        assertThat(opened.exit()).isEqualTo(2);
+        assertThat(study.resolve("begun/report.html")).content().contains("the runs may be of other code");
+        assertKeeps("runs.csv", "instances.csv", "experiment.txt");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0.1,0,0.2", "0.2,0"})
     void other_values_or_another_order_change_no_file(String losses) throws Exception {

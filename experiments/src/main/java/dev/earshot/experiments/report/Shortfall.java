@@ -4,6 +4,7 @@ import dev.earshot.experiments.Key;
 import dev.earshot.experiments.MeasuredWindow;
 import dev.earshot.experiments.NamedTimes;
 import dev.earshot.experiments.SettingTraits;
+import dev.earshot.experiments.TimedEvent;
 import dev.earshot.experiments.latency.DelayTrait;
 import dev.earshot.experiments.run.Measurements;
 import dev.earshot.experiments.run.Metric;
@@ -38,6 +39,10 @@ public record Shortfall(String what, String remedy) {
             "may have replayed only a part of a trace",
             "give the trace a clock and the study a duration, and measure it anew with --replace");
 
+    static final Shortfall OPEN_WARM_UP = new Shortfall(
+            "may have met an event in the warm-up",
+            "runs up to 0.10.0 do not store when overlapping instances ended it, so measure them anew with --replace");
+
     /** Collects the runs of one setting. */
     static final class Finder {
         private final Function<Key, String> values;
@@ -65,18 +70,30 @@ public record Shortfall(String what, String remedy) {
             windows.add(storesWindows ? run.window() : estimatedWindow(run));
         }
 
-        /** Of a run up to 0.10.0. Its window is taken to start with the first proposal after the warm-up. */
+        /** Of a run up to 0.10.0. Its window starts with the first proposal after the warm-up, unless instances overlap. */
         private MeasuredWindow estimatedWindow(Measurements run) {
             double length = Double.isNaN(run.get(Metric.LENGTH))
                     ? Math.rint(1e9 * run.get(Metric.DECIDED) / run.get(Metric.THROUGHPUT))
                     : run.get(Metric.LENGTH);
             double start = length - run.get(Metric.MEASURED);
-            boolean warmsUp = !List.of(Key.WARM_UP.byDefault(), "0").contains(values.apply(Key.WARM_UP));
             // a stored run that decided nothing does not say how long it was
             double end = Double.isNaN(length) ? Double.POSITIVE_INFINITY : length;
             return new MeasuredWindow(
-                    warmsUp && run.isFinished() && start > 0 ? start : 0,
+                    warmsUp() && run.isFinished() && start > 0 ? start : 0,
                     times.duration() == 0 ? end : Math.min(end, (double) times.duration()));
+        }
+
+        private boolean warmsUp() {
+            return !List.of(Key.WARM_UP.byDefault(), "0").contains(values.apply(Key.WARM_UP));
+        }
+
+        /** Where instances overlap, one of the warm-up may still be open long after the first proposal that follows it. */
+        private boolean mayHideEvent() {
+            return !storesWindows
+                    && !windows.isEmpty()
+                    && warmsUp()
+                    && !values.apply(Key.LOAD).equals(Key.LOAD.byDefault())
+                    && times.events(traits.traces()).stream().anyMatch(TimedEvent::canBeHidden);
         }
 
         /** Up to 0.9.0 the limit counted from the end of the duration, or else from the start of the run. */
@@ -95,6 +112,7 @@ public record Shortfall(String what, String remedy) {
             }
             return MeasuredWindow.miss(times.events(traits.traces()), windows, weight)
                     .map(miss -> of(miss, times.duration()))
+                    .or(() -> Optional.of(OPEN_WARM_UP).filter(any -> mayHideEvent()))
                     .or(() -> Optional.of(PART_OF_TRACE).filter(any -> hasUncheckedTrace()));
         }
 

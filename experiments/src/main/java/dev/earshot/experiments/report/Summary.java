@@ -37,8 +37,14 @@ import java.util.stream.Stream;
  * @param settings those of its settings that have runs, in the order of the grid
  * @param lacking a sentence for each part of the question that the runs leave open
  * @param unnamed the keys that a stored study must name before it is ranked
+ * @param isOfOtherCode whether the runs may be of other classes or files than the study names today
  */
-public record Summary(Experiment experiment, List<SettingSummary> settings, List<String> lacking, List<Key> unnamed) {
+public record Summary(
+        Experiment experiment,
+        List<SettingSummary> settings,
+        List<String> lacking,
+        List<Key> unnamed,
+        boolean isOfOtherCode) {
     /** The version of {@link #data}; it changes when a member changes its meaning or is removed. */
     public static final int VERSION = 1;
 
@@ -86,7 +92,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
 
     /** Of runs that leave nothing open. */
     public Summary(Experiment experiment, List<SettingSummary> settings) {
-        this(experiment, settings, List.of(), List.of());
+        this(experiment, settings, List.of(), List.of(), false);
     }
 
     /** Summarises these runs of the experiment. */
@@ -107,7 +113,13 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
                 experiment,
                 settings,
                 Stream.concat(lacking.stream(), sentences.stream()).toList(),
-                unnamed);
+                unnamed,
+                isOfOtherCode);
+    }
+
+    /** The same runs, which may be of other classes or files, and are therefore not ranked. */
+    public Summary ofOtherCode() {
+        return new Summary(experiment, settings, lacking, unnamed, true);
     }
 
     /** The same runs, of a study that names only these keys. */
@@ -118,15 +130,17 @@ public record Summary(Experiment experiment, List<SettingSummary> settings, List
                 experiment,
                 settings,
                 lacking,
-                experiment.ranks() ? RequiredKeys.lackedByRanking(isNamed, canLearn) : List.of());
+                experiment.ranks() ? RequiredKeys.lackedByRanking(isNamed, canLearn) : List.of(),
+                isOfOtherCode);
     }
 
-    /** Why no setting is ranked, if the study lacks keys for that. */
+    /** Why no setting is ranked, if the study lacks keys for that, or its code is in doubt. */
     Optional<String> whyUnranked() {
         return unnamed.stream()
                 .map(Key::word)
                 .reduce((one, other) -> one + " and no " + other)
-                .map("the study names no "::concat);
+                .map("the study names no "::concat)
+                .or(() -> Optional.of("the runs may be of other code").filter(any -> isOfOtherCode));
     }
 
     /** Whether some setting has no run. */
