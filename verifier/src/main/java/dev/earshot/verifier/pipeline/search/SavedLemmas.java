@@ -193,12 +193,16 @@ public final class SavedLemmas<P extends RoundProcess<?, ?>> {
                 && !(ofFile.isEmpty() && proofs.problem().lemmas().isEmpty())) {
             String next = textOf(proofs);
             if ((hasFalseInvariant || !proofs.isAllProved())
-                    && !next.lines().toList().containsAll(ofFile.lines().toList())) {
+                    && !next.lines().toList().containsAll(LemmaDirectory.linesOf(ofFile))) {
                 return List.of(name + " is not replaced while a claim is open, since it would lose lemmas");
             }
             try {
-                folder.get().write(stated.protocol(), next);
-                return List.of(name + " is saved in " + folder.get().path().getFileName() + "; commit that folder");
+                String kept = folder.get()
+                        .write(stated.protocol(), next)
+                        .map(copy -> "; the earlier file is kept as " + copy.getFileName())
+                        .orElse("");
+                return List.of(
+                        name + " is saved in " + folder.get().path().getFileName() + "; commit that folder" + kept);
             } catch (IOException e) {
                 return List.of(name + " is not saved, since " + folder.get().path() + " is not a writable folder");
             }

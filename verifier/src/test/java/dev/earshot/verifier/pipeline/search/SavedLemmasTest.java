@@ -83,6 +83,23 @@ class SavedLemmasTest {
 
     @Test
     @Tag("medium")
+    void an_edited_file_is_copied_before_it_is_replaced() throws IOException {
+        verified(USUAL, true);
+        String saved = Files.readString(file());
+        String edited = saved + "; took me a week\n";
+        Files.writeString(file(), edited);
+
+        Report report = verified(USUAL, true);
+
+        Path copy = folder.resolve(file().getFileName() + ".edited");
+        assertThat(copy).hasContent(edited);
+        assertThat(file()).hasContent(saved);
+        assertThat(report.notes())
+                .anyMatch(note -> note.endsWith("; the earlier file is kept as " + copy.getFileName()));
+    }
+
+    @Test
+    @Tag("medium")
     void the_search_goes_on_from_what_is_left_of_a_stale_file_which_is_not_rewritten() throws IOException {
         write(DISARMED
                 + "\nalways (forall (?p PID) (gone ?p))\nalways false\nalways (forall (?p PID) (< (age ?p) 900))");
