@@ -1,6 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.earshot.cli.report.StoredSummary;
 import dev.earshot.experiments.BadExperimentException;
 import dev.earshot.experiments.SettingLine;
@@ -84,8 +83,6 @@ final class StoredStudyCopy {
 
     /** The script, which names the copies, and the summary beside their folder, if it is still there. */
     private static String storedText(Path folder) throws IOException {
-        Path summary = folder.resolveSibling(StoredSummary.FILE);
-        return Files.readString(folder.resolve(RepeatFolder.SCRIPT))
-                + (Files.isRegularFile(summary) ? new ObjectMapper().readTree(summary.toFile()) : "");
+        return Files.readString(folder.resolve(RepeatFolder.SCRIPT)) + StoredSummary.textIn(folder.resolve(".."));
     }
 }

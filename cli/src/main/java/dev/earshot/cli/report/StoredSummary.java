@@ -3,6 +3,7 @@ package dev.earshot.cli.report;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,6 +48,12 @@ public record StoredSummary(
         cells = List.copyOf(Objects.requireNonNullElse(cells, List.of()));
         environment = Objects.requireNonNullElse(environment, Map.of());
         lacking = Objects.requireNonNullElse(lacking, List.of());
+    }
+
+    /** All that the summary of the folder says, with no letter escaped; nothing if it has none. */
+    public static String textIn(Path folder) throws IOException {
+        File file = folder.resolve(FILE).toFile();
+        return file.isFile() ? new ObjectMapper().readTree(file).toString() : "";
     }
 
     /** That of the folder; empty if it has none that can be read. The runs do not depend on it. */
