@@ -25,6 +25,7 @@ import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.engine.values.CollectionTraits;
 import dev.earshot.specs.engine.values.ComparatorRegistry;
 import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.itf.FrozenTraces;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.itf.Recording;
@@ -141,7 +142,8 @@ class CollectionsTest {
                 Optional.of(new Moment(1, PidSet.all(2), state, state)));
         Trace trace = Trace.execute(HOARDER, schedule);
 
-        assertThat(ItfWriter.write(HOARDER, trace)).isEqualTo(frozen("version-4.itf.json"));
+        assertThat(ItfWriter.write(HOARDER, trace))
+                .isEqualTo(FrozenTraces.inLatestVersion(frozen("version-4.itf.json")));
         for (String text : List.of(frozen("version-4.itf.json"), ItfWriter.writeTagged(HOARDER, trace))) {
             Recording read = ItfFile.parse("a trace", text).decode(HOARDER);
             assertThat(Content.keys(

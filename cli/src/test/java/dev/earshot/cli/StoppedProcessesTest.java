@@ -10,6 +10,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.itf.FrozenTraces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +146,8 @@ class StoppedProcessesTest {
                 """);
         assertThat(Files.readString(folder.resolve("target/earshot/simulate-Obedient-agreement.itf.json"))
                         .replaceAll("java:\\d+", ""))
-                .isEqualTo(Files.readString(FROZEN).replaceAll("java:\\d+", ""));
+                .isEqualTo(
+                        FrozenTraces.inLatestVersion(Files.readString(FROZEN)).replaceAll("java:\\d+", ""));
     }
 
     @Test

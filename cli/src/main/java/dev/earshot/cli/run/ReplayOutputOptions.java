@@ -49,7 +49,7 @@ final class ReplayOutputOptions {
     @Option(
             names = "--tagged",
             paramLabel = "FILE",
-            description = "Write the run again, with the tags that some values need to have a type in Apalache.")
+            description = "Write the run again, with the tags that some values need to have a type in varTypes.")
     @Nullable
     Path tagged;
 

@@ -105,15 +105,13 @@ final class Decoding {
         return value;
     }
 
-    /** Whether it says null or an empty option. An author's record may have the tag None too, but holds no tuple. */
+    /** Whether it says null or an empty option. An author's record may have the tag None too, but holds no unit. */
     private static boolean isNone(Json json, ValueType type) {
         if (type.raw().isPrimitive() || !isTagged(json, "None")) {
             return false;
         }
-        boolean holdsTuple = ((Json.Record) json).members().get("value") instanceof Json.Record value
-                && value.members().containsKey("#tup");
         List<ValueType> types = type.kind() == ValueKind.SEALED ? type.alternatives() : List.of(type);
-        return holdsTuple || types.stream().noneMatch(Decoding::mayHaveTagNone);
+        return Encoding.isNone(json) || types.stream().noneMatch(Decoding::mayHaveTagNone);
     }
 
     private static boolean mayHaveTagNone(ValueType type) {

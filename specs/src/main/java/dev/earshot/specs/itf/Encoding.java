@@ -32,6 +32,9 @@ final class Encoding {
     /** The member of an immutable collection that may be asked for null. */
     static final String NULLS = "#nulls";
 
+    /** The one value of the type UNIT, as ADR-015 writes it. */
+    private static final String UNIT = "u_OF_UNIT";
+
     private static final Encoding PLAIN = new Encoding(false, null);
     /** As versions 1 to 3 have it, with collections and objects as text. */
     static final Encoding OPAQUE = new Encoding(true, null);
@@ -39,8 +42,6 @@ final class Encoding {
     private final boolean opaque;
     /** Null unless collections say how they are implemented. */
     private final ComparatorRegistry comparators;
-
-    private boolean needsVersion7;
 
     private Encoding(boolean opaque, ComparatorRegistry comparators) {
         this.opaque = opaque;
@@ -83,7 +84,6 @@ final class Encoding {
         }
         Class<?> named =
                 !CollectionTraits.isOne(value) ? type : value instanceof Map<?, ?> ? Map.class : Collection.class;
-        needsVersion7 = true;
         return Json.record(
                 new TreeMap<>(Map.of(CLASS, Json.text(named.getName()), "value", value(value, ValueType.of(named)))));
     }
@@ -103,11 +103,6 @@ final class Encoding {
                         .orElse(null);
             default -> declared;
         };
-    }
-
-    /** Whether a value has used what version 7 has brought: {@link #CLASS}, {@link #NULLS} or a {@link #namesake}. */
-    boolean needsVersion7() {
-        return needsVersion7;
     }
 
     private List<Json> parts(Object value, ValueType type) {
@@ -173,7 +168,6 @@ final class Encoding {
         // a null among the elements shows it too
         if (CollectionTraits.isLenient(value) && !(value instanceof List<?> list && list.contains(null))) {
             members.put(NULLS, of(true));
-            needsVersion7 = true;
         }
         return Json.record(members);
     }
@@ -187,7 +181,21 @@ final class Encoding {
     }
 
     private static Json none() {
-        return tagged("None", Json.record("#tup", Json.array(List.of())));
+        return tagged("None", Json.text(UNIT));
+    }
+
+    /** Whether the expression is null or an empty option. Up to version 6, its unit is an empty tuple. */
+    static boolean isNone(Json json) {
+        if (!(json instanceof Json.Record record
+                && record.members().size() == 2
+                && record.members().get("tag") instanceof Json.Text tag
+                && tag.value().equals("None"))) {
+            return false;
+        }
+        Json content = record.members().get("value");
+        return content instanceof Json.Text text
+                ? text.value().equals(UNIT)
+                : content instanceof Json.Record tuple && tuple.members().containsKey("#tup");
     }
 
     static Json tagged(String tag, Json value) {
@@ -214,7 +222,6 @@ final class Encoding {
             String name = CompositeValues.name(record.getClass(), i);
             if (isExact && members.containsKey(name)) {
                 name = namesake(name, i);
-                needsVersion7 = true;
             }
             members.put(name, parts.get(i));
         }
@@ -281,6 +288,9 @@ final class Encoding {
     }
 
     private static Json sorted(Json it) {
+        if (isNone(it)) {
+            return none();
+        }
         if (it instanceof Json.Int number) {
             return Json.record("#bigint", Json.text(number.value().toString()));
         }

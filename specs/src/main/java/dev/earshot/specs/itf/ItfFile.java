@@ -69,11 +69,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_CLASSES) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.LATEST_VERSION) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_CLASSES);
+                            + ItfWriter.VERSION + " to " + ItfWriter.LATEST_VERSION);
         }
         this.leastRound = written < ItfWriter.VERSION_WITH_COLLECTIONS ? Coins.INIT : Integer.MIN_VALUE;
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");

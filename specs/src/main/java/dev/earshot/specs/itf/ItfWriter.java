@@ -3,11 +3,9 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueType;
-import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
@@ -28,10 +26,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Writes schedules and traces as ITF files, which Apalache, Quint and their viewers read.
+ * Writes schedules and traces as ITF files, which {@link ItfFile} reads.
  *
  * <p>State i of a file is the global state at the start of round i, counted from 0, and its {@code ho} are the heard-of
  * sets of round i, the round that starts there; as in claims. After the last round, {@code ho} is the empty map. If the
@@ -42,26 +39,23 @@ import java.util.stream.Stream;
  * <p>Source of the format: Apalache, "ADR-015: Informal Trace Format in JSON".
  */
 public final class ItfWriter {
-    /** The version of {@code #meta.earshot} for runs without altered messages; a reader refuses unknown versions. */
+    /** The first version of {@code #meta.earshot}. Every version is read, the latest is written, and others are refused. */
     public static final int VERSION = 1;
 
-    /** The version for runs with altered messages, which a reader of the first version would replay unaltered. */
+    /** The first version with altered messages. */
     public static final int VERSION_WITH_ALTERED = 2;
 
-    /** The version for runs with the tags of {@link #writeTagged}. They may have altered messages too. */
+    /** The version that always has the tags of {@link #writeTagged}. Later ones say whether they have them. */
     public static final int VERSION_WITH_TAGS = 3;
 
-    /** The version for runs with collections, arrays, helper objects, optional numbers or a common coin. */
+    /** The first version with collections, arrays, helper objects, optional numbers or a common coin. */
     static final int VERSION_WITH_COLLECTIONS = 4;
 
-    /** The version for observed runs, whose stopped processes an earlier reader would let go on. */
-    static final int VERSION_WITH_STOPS = 5;
-
-    /** The version for lassos, which an earlier reader would cut where their good rounds miss the goal. */
+    /** The first version with lassos. */
     static final int VERSION_WITH_LOOP = 6;
 
-    /** The version for runs whose inputs, altered messages or first state tell more of the class of a value. */
-    static final int VERSION_WITH_CLASSES = 7;
+    /** Its values may name their classes, and its unit is a string. */
+    static final int LATEST_VERSION = 7;
 
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
@@ -73,7 +67,7 @@ public final class ItfWriter {
     }
 
     /**
-     * The trace with every value of the type that {@code varTypes} gives it. Apalache has no type for null among other
+     * The trace with every value of the type that {@code varTypes} gives it. Its notation has no type for null among other
      * values, or for enum constants among records, so these values get a tag. {@link #write} leaves them as they are,
      * and lists their variables in {@code #meta.untagged}.
      */
@@ -108,17 +102,7 @@ public final class ItfWriter {
         List<String> variables = variables(fields);
         Map<String, Json> file = new LinkedHashMap<>();
         List<ApalacheTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
-        file.put(
-                "#meta",
-                meta(
-                        protocol,
-                        schedule,
-                        violation,
-                        loop.isPresent(),
-                        variables,
-                        types,
-                        tagged,
-                        hasCollections(schedule, states)));
+        file.put("#meta", meta(protocol, schedule, violation, variables, types, tagged));
         file.put("vars", Json.array(variables.stream().map(Json::text).toList()));
         int first = schedule.start().map(Moment::round).orElse(0);
         int count = states.isEmpty() ? schedule.rounds().size() + 1 : states.size();
@@ -139,18 +123,6 @@ public final class ItfWriter {
         file.put("states", Json.lazyArray(count, written));
         loop.ifPresent(start -> file.put("loop", Json.number(start)));
         return Json.record(file).indented(3) + "\n";
-    }
-
-    private static boolean hasCollections(Schedule schedule, List<List<List<Object>>> states) {
-        Stream<List<List<Object>>> start =
-                schedule.start().stream().flatMap(moment -> Stream.of(moment.initial(), moment.now()));
-        Stream<Object> fields =
-                Stream.concat(start, states.stream()).flatMap(List::stream).flatMap(List::stream);
-        Stream<Object> messages = schedule.rounds().stream()
-                .flatMap(round -> round.altered().stream())
-                .map(HeardOfSets.Altered::message);
-        return Stream.concat(Stream.concat(schedule.inputs().stream(), messages), fields)
-                .anyMatch(value -> CompositeValues.any(value, Encoding::isNew));
     }
 
     private static List<ApalacheTypes.Field> types(
@@ -230,17 +202,14 @@ public final class ItfWriter {
             Protocol<?> protocol,
             Schedule schedule,
             Optional<Violation> violation,
-            boolean isLasso,
             List<String> variables,
             List<ApalacheTypes.Field> types,
-            boolean tagged,
-            boolean collections) {
+            boolean tagged) {
         Encoding exact = Encoding.exact(protocol);
         List<Json> unions = IntStream.range(0, types.size())
                 .filter(field -> types.get(field).needsTags())
                 .mapToObj(field -> Json.text(variables.get(RESERVED.size() + field)))
                 .toList();
-        boolean tags = tagged && !unions.isEmpty();
         Map<String, Json> replay = new LinkedHashMap<>();
         TypeResolver scope = TypeResolver.of(protocol.type());
         List<Json> inputs = schedule.inputs().stream()
@@ -248,14 +217,9 @@ public final class ItfWriter {
                 .toList();
         List<Json> altered = altered(protocol, schedule, exact);
         Optional<Json> start = schedule.start().map(moment -> start(protocol, moment, exact));
-        int version = tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED;
-        boolean hasCommonCoin = schedule.coins().stream().anyMatch(toss -> toss.round() < Coins.INIT);
         boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
-        version = collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version;
-        version = observed ? VERSION_WITH_STOPS : version;
-        version = isLasso ? VERSION_WITH_LOOP : version;
-        replay.put("version", Json.number(exact.needsVersion7() ? VERSION_WITH_CLASSES : version));
-        if ((collections || observed || isLasso || exact.needsVersion7()) && tags) {
+        replay.put("version", Json.number(LATEST_VERSION));
+        if (tagged && !unions.isEmpty()) {
             replay.put("tagged", Encoding.of(true));
         }
         replay.put("protocol", Json.text(schedule.protocol()));

@@ -54,7 +54,7 @@ class ItfTest {
                     "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
                     "description": "a lock-step run of dev.earshot.specs.toy.ToyUniformVoting among 2, written by Earshot",
                     "earshot": {
-                      "version": 1,
+                      "version": 7,
                       "protocol": "dev.earshot.specs.toy.ToyUniformVoting",
                       "parameters": {},
                       "inputs": [{"#bigint":"1"},{"#bigint":"0"}],
@@ -79,9 +79,9 @@ class ItfTest {
                       "phase": {"#bigint":"0"},
                       "ho": {"#map":[["p0",{"#set":["p0","p1"]}],["p1",{"#set":["p1"]}]]},
                       "x": {"#map":[["p0",{"#bigint":"1"}],["p1",{"#bigint":"0"}]]},
-                      "vote": {"#map":[["p0",{"tag":"None","value":{"#tup":[]}}],["p1",{"tag":"None","value":{"#tup":[]}}]]},
+                      "vote": {"#map":[["p0",{"tag":"None","value":"u_OF_UNIT"}],["p1",{"tag":"None","value":"u_OF_UNIT"}]]},
                       "decided": {"#map":[["p0",false],["p1",false]]},
-                      "decision": {"#map":[["p0",{"tag":"None","value":{"#tup":[]}}],["p1",{"tag":"None","value":{"#tup":[]}}]]}
+                      "decision": {"#map":[["p0",{"tag":"None","value":"u_OF_UNIT"}],["p1",{"tag":"None","value":"u_OF_UNIT"}]]}
                     },
                     {
                       "#meta": {"index":1},
@@ -89,9 +89,9 @@ class ItfTest {
                       "phase": {"#bigint":"0"},
                       "ho": {"#map":[]},
                       "x": {"#map":[["p0",{"#bigint":"0"}],["p1",{"#bigint":"0"}]]},
-                      "vote": {"#map":[["p0",{"tag":"None","value":{"#tup":[]}}],["p1",{"tag":"Some","value":{"#bigint":"0"}}]]},
+                      "vote": {"#map":[["p0",{"tag":"None","value":"u_OF_UNIT"}],["p1",{"tag":"Some","value":{"#bigint":"0"}}]]},
                       "decided": {"#map":[["p0",false],["p1",false]]},
-                      "decision": {"#map":[["p0",{"tag":"None","value":{"#tup":[]}}],["p1",{"tag":"None","value":{"#tup":[]}}]]}
+                      "decision": {"#map":[["p0",{"tag":"None","value":"u_OF_UNIT"}],["p1",{"tag":"None","value":"u_OF_UNIT"}]]}
                     }
                   ]
                 }

@@ -57,7 +57,7 @@ class MalformedFileTest {
                                 + " for each of the 3 processes that have inputs"),
                 wrong("'x': {'#map':[['p0',true],", "'y': {'#map':[['p0',true],", "26:5: the object has no member 'x'"),
                 wrong(
-                        "'version': 1",
+                        "'version': 7",
                         "'version': 8",
                         "7:18: version 8 of the format is unknown; this Earshot reads versions 1 to 7"),
                 wrong(

@@ -121,12 +121,13 @@ class VarTypesTest {
     }
 
     @Test
-    void a_trace_with_tags_is_of_version_3_and_replays_like_one_without() throws IOException {
+    void a_trace_with_tags_replays_like_one_without() throws IOException {
         Protocol<Late> late = Protocol.of(Late::new);
+        String tagged = FrozenTraces.inLatestVersion(fixture("version-3.itf.json"));
 
-        assertThat(ItfWriter.writeTagged(late, run(late, 1))).isEqualTo(fixture("version-3.itf.json"));
-        for (String name : List.of("version-1.itf.json", "version-3.itf.json")) {
-            Recording recording = ItfFile.parse(name, fixture(name)).decode(late);
+        assertThat(ItfWriter.writeTagged(late, run(late, 1))).isEqualTo(tagged);
+        for (String text : List.of(fixture("version-1.itf.json"), fixture("version-3.itf.json"), tagged)) {
+            Recording recording = ItfFile.parse("a trace", text).decode(late);
 
             assertThat(recording.states()).hasSize(2);
             assertThat(recording.firstDifference(Trace.execute(late, recording.schedule())))
@@ -135,13 +136,12 @@ class VarTypesTest {
     }
 
     @Test
-    void without_tags_the_states_stay_those_of_version_1_and_the_variables_that_need_tags_are_named()
-            throws IOException {
+    void without_tags_the_values_stay_as_they_are_and_the_variables_that_need_tags_are_named() throws IOException {
         Protocol<Late> late = Protocol.of(Late::new);
-        String frozen = fixture("version-1.itf.json");
+        String frozen = FrozenTraces.inLatestVersion(fixture("version-1.itf.json"));
 
         assertThat(ItfWriter.write(late, run(late, 1)))
-                .contains("\"version\": 1", "\"first\": \"Str -> Int\"", "\"untagged\": [\"first\",\"vote\"]")
+                .contains("\"version\": 7", "\"first\": \"Str -> Int\"", "\"untagged\": [\"first\",\"vote\"]")
                 .endsWith(frozen.substring(frozen.indexOf("\"vars\"")));
     }
 

@@ -130,7 +130,7 @@ class AlteredTest {
         Recording recording = ItfFile.parse("run", text).decode(protocol);
 
         assertThat(text)
-                .contains("\"version\": 2,")
+                .contains("\"version\": 7,")
                 .contains("{\"round\":2,\"receiver\":\"p2\",\"sender\":\"p0\",\"message\":{\"#bigint\":\"1\"}}");
         assertThat(recording.schedule()).isEqualTo(trace.schedule());
         assertThat(recording.firstDifference(Trace.execute(protocol, recording.schedule())))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Inputs that are records, and counts that are added up. */
 class BallotsTest {
-    private static final String NONE = "{\"tag\":\"None\",\"value\":{\"#tup\":[]}}";
+    private static final String NONE = "{\"tag\":\"None\",\"value\":\"u_OF_UNIT\"}";
 
     enum Vote {
         YES,
