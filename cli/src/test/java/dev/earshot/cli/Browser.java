@@ -12,6 +12,7 @@ import java.nio.file.StandardWatchEventKinds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
@@ -21,11 +22,17 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.remote.Command;
+import org.openqa.selenium.remote.CommandInfo;
+import org.openqa.selenium.remote.HttpCommandExecutor;
 import org.openqa.selenium.remote.RemoteWebDriver;
+import org.openqa.selenium.remote.http.HttpClient;
+import org.openqa.selenium.remote.http.HttpMethod;
 
 /** A headless Chromium. Both programs come from PATH, so Selenium downloads nothing. Each action waits for the page. */
 final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String DEV_TOOLS = "devTools";
 
     private final ChromeDriverService service;
     private final RemoteWebDriver driver;
@@ -69,7 +76,10 @@ final class Browser implements AutoCloseable {
                 .build();
         service.start();
         try {
-            driver = new RemoteWebDriver(service.getUrl(), options, false);
+            CommandInfo devTools = new CommandInfo("/session/:sessionId/goog/cdp/execute", HttpMethod.POST);
+            HttpClient http = HttpClient.Factory.createDefault().createClient(service.getUrl());
+            driver = new RemoteWebDriver(
+                    new HttpCommandExecutor(http, Map.of(DEV_TOOLS, devTools), service.getUrl()), options);
         } catch (RuntimeException e) {
             service.stop();
             throw e;
@@ -89,6 +99,26 @@ final class Browser implements AutoCloseable {
         driver.get("about:blank");
         errors();
         driver.get(address);
+    }
+
+    /** Lays pages out for a screen of this width, which may be narrower than a window can be; 0 is that of the window. */
+    void resize(int width) throws IOException {
+        Map<String, Object> screen = Map.of("width", width, "height", 0, "deviceScaleFactor", 0, "mobile", false);
+        driver.getCommandExecutor()
+                .execute(new Command(
+                        driver.getSessionId(),
+                        DEV_TOOLS,
+                        Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", screen)));
+        assertThat(width == 0 || script("return innerWidth").equals((long) width))
+                .isTrue();
+    }
+
+    /** A line for each table or block of code below this element that is clipped, and for each illegible diagram. */
+    List<String> clipped(String selector) throws IOException {
+        String check = Files.readString(Repository.root().resolve("cli/src/test/resources/pages/clipped.js"));
+        Object lines = driver.executeScript(check + "return clipped(document.querySelector(arguments[0]))", selector);
+        return ((List<?>) Objects.requireNonNull(lines))
+                .stream().map(String::valueOf).toList();
     }
 
     /** The element, once it is there; a selector that begins with a slash is XPath. */

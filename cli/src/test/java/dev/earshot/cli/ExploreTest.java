@@ -199,8 +199,7 @@ class ExploreTest {
         assertThat(Files.readString(folder.resolve("out/explored.html")))
                 .startsWith("<!DOCTYPE html>")
                 .contains("States first reached, by round")
-                .contains("<th class=\"words\" scope=\"col\">Claim</th>"
-                        .replace("class=\"words\" scope=\"col\"", "scope=\"col\" class=\"words\""))
+                .containsPattern("<th scope=\"col\"[^>]* class=\"words\">Claim</th>")
                 .contains("✗ breaks &quot;agreement&quot;")
                 .contains(" states up to symmetry, each at the number of rounds after which it is")
                 .contains("in red a run that breaks a claim")

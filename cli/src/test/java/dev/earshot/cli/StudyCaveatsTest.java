@@ -65,7 +65,7 @@ class StudyCaveatsTest {
         assertThat(folder.resolve("e/report.html"))
                 .content()
                 .contains("cannot tell, since")
-                .doesNotContain(">as good");
+                .doesNotContain(">as good", ">winner");
     }
 
     @Test

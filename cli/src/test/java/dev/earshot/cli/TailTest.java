@@ -68,8 +68,8 @@ class TailTest {
                 .isLessThan(25e6);
         assertThat(folder.resolve("o/report.html"))
                 .content()
-                .containsPattern("all</td><td[^>]*>20ms</td><td[^>]*>100 %<.*>as good</td><td[^>]*>mean")
-                .containsPattern("all</td><td[^>]*>5s<.*>worse<");
+                .containsPattern("all</th><td[^>]*>20ms</td><td[^>]*>100 %<.*>winner</td><td[^>]*>mean")
+                .containsPattern("all</th><td[^>]*>5s<.*>worse<");
         assertThat(folder.resolve("o/plots/tail.svg")).content().contains("latency in ms (log)", "longer (log)");
     }
 

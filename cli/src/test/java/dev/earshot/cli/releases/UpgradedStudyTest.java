@@ -101,7 +101,7 @@ class UpgradedStudyTest {
     private String picture() throws IOException {
         String page = Files.readString(study.resolve("begun/report.html"));
         int start = page.indexOf("<h2>One run to look at");
-        return page.substring(start, page.indexOf("</figure>", start));
+        return page.substring(start, page.indexOf("</figure>", start)).replaceFirst("<div class=\"drawing\"[^>]*>", "");
     }
 
     @Test

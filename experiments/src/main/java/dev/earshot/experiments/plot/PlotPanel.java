@@ -18,6 +18,9 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
     private static final int HEIGHT = 260;
     private static final int MARKER_DISTANCE = 60;
 
+    /** The room for the cross of an undecided point. */
+    private static final int CROSS = 10;
+
     /** The room for the sample of a line in the legend. */
     private static final int SAMPLE = 32;
 
@@ -50,7 +53,7 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
             top += TextWidths.LINE;
             svg.text(frame.x().last(), top, "end", GREY, "\u00d7 undecided");
         }
-        top += 10;
+        top += CROSS * Math.max(1, mostCrosses());
         Axis y = new Axis(
                 frame.y().low(), frame.y().high(), top + HEIGHT, top, frame.y().logarithmic());
         grid(svg, y);
@@ -199,8 +202,9 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
                 continue;
             }
             if (Double.isInfinite(point.y())) {
-                cross(svg, px, y.last(), one.style());
-                mark(svg, point, px, y.last() + 12, one.style());
+                double height = y.last() - CROSS * crosses(point.x(), index);
+                cross(svg, px, height, one.style());
+                mark(svg, point, px, height + 12, one.style());
                 broken = true;
                 continue;
             }
@@ -227,6 +231,22 @@ record PlotPanel(Frame frame, String name, List<Series> series) {
             }
         }
         svg.path(path.toString(), "fill=\"none\" " + one.style().stroke());
+    }
+
+    /** How many of the first lines are undecided at x. Their crosses stand one above the other. */
+    private long crosses(double x, int lines) {
+        return series.subList(0, lines).stream()
+                .filter(one -> one.points().stream().anyMatch(point -> point.x() == x && Double.isInfinite(point.y())))
+                .count();
+    }
+
+    private long mostCrosses() {
+        return series.stream()
+                .flatMap(one -> one.points().stream())
+                .filter(point -> Double.isInfinite(point.y()))
+                .mapToLong(point -> crosses(point.x(), series.size()))
+                .max()
+                .orElse(0);
     }
 
     private static void cross(Svg svg, double px, double top, LineStyle style) {

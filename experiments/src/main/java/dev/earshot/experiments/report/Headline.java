@@ -196,7 +196,8 @@ final class Headline {
         String keys =
                 ToldResults.enumeration(others.stream().map(GridAxis::name).toList(), others.size());
         String where = " for " + (good.size() == rankings.size() ? "each" : good.size()) + " of the " + rankings.size()
-                + (others.size() == 1 ? " values of " : " combinations of ") + keys;
+                + (others.size() == 1 ? " values of " : " combinations of ") + keys
+                + (good.size() == rankings.size() ? "" : which(good));
         long worse = judged(summary.settings(), Verdict.WORSE).stream()
                 .map(this::name)
                 .filter(name::equals)
@@ -213,6 +214,16 @@ final class Headline {
                         + (unranked == 0 ? "" : ", and is not ranked for " + unranked)
                         + (open == 0 ? "" : ", while the runs cannot tell for " + open),
                 good);
+    }
+
+    /** The rankings of these settings, in parentheses. Their labels may have commas. */
+    private String which(List<SettingSummary> settings) {
+        String named = rankings.stream()
+                .filter(ranking -> !Collections.disjoint(ranking.settings(), settings))
+                .limit(MAX_NAMED)
+                .map(Ranking::label)
+                .collect(Collectors.joining("; "));
+        return " (" + named + (settings.size() > MAX_NAMED ? "; and " + (settings.size() - MAX_NAMED) + " more)" : ")");
     }
 
     /** Those with this verdict, the fastest first. */

@@ -15,12 +15,11 @@ import dev.earshot.experiments.statistics.Measure;
 import dev.earshot.experiments.statistics.Statistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.engine.plumbing.PageStyle;
+import dev.earshot.specs.engine.plumbing.PageTable;
+import dev.earshot.specs.engine.plumbing.PageTable.Cell;
 import dev.earshot.specs.engine.plumbing.XmlText;
 import dev.earshot.specs.lockstep.Protocol;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +37,9 @@ import java.util.stream.Stream;
 final class ReportPage {
     /** Longer tables are not read; the rest is in summary.json. */
     private static final int MOST_ROWS = 400;
+
+    private static final int TEXT_SIZE = 14;
+    private static final String WINNER = "winner";
 
     private static final LatencyText LATENCY = new LatencyText(NumberText::number);
 
@@ -76,7 +78,8 @@ final class ReportPage {
         out.append("<title>")
                 .append(text(experiment.name()))
                 .append(" · Earshot</title>\n<style>")
-                .append(style())
+                .append(PageStyle.CSS)
+                .append(PageStyle.read(ReportPage.class.getResourceAsStream("report.css")))
                 .append("</style>\n</head>\n<body>\n<main>\n<p class=\"mark\">Earshot · study</p>\n<h1>");
         out.append(text(experiment.name())).append("</h1>\n");
         if (!experiment.question().isEmpty()) {
@@ -91,7 +94,7 @@ final class ReportPage {
         best();
         latencies();
         measures();
-        table();
+        figures();
         proved();
         plots();
         picture.map(RunPicture::html).ifPresent(out::append);
@@ -220,9 +223,13 @@ final class ReportPage {
                                             + " ms",
                             (a, b) -> a + ", " + b));
         }
+        Optional<Setting> winner = ranking.winner(ranking.goal()).map(SettingSummary::setting);
         for (SettingSummary it : settings) {
             Optional<CostRatio> ratio = Optional.ofNullable(ratios.get(it.setting()));
-            row(
+            boolean wins = winner.equals(Optional.of(it.setting()));
+            String answer =
+                    ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : it.whyLeftOut());
+            List<Cell> cells = cells(
                     ranking.label().isEmpty() ? "all" : ranking.label(),
                     ranking.valueOfX(it),
                     it.decided()
@@ -230,8 +237,9 @@ final class ReportPage {
                             .orElse(""),
                     figure(it, ranking.goal()),
                     ratio.map(CostRatio::text).orElse(""),
-                    ratio.map(Ranking::answer).orElse(Ranking.violates(it) ? Ranking.VIOLATES : it.whyLeftOut()),
+                    wins ? WINNER : answer,
                     lowest.getOrDefault(it.setting(), ""));
+            table.add(wins ? WINNER : "", cells);
         }
     }
 
@@ -287,51 +295,68 @@ final class ReportPage {
                 "muted");
     }
 
-    private void table() {
+    private void figures() {
+        Statistic goal = experiment.goal();
         out.append("<h2>Figures</h2>\n");
-        open(
-                "setting",
-                "runs",
-                "decided",
-                "median of run medians, ms",
-                "rounds",
-                "phases",
-                "messages per decision",
-                "algorithm + signals + notices",
-                "decisions/s",
-                "closed by timeout",
-                "late messages",
-                "early",
-                "overridden",
-                "fell back",
-                "forwarded");
+        open("setting", goal.words() + goal.unit(", "), "decided", "rounds", "messages per decision", "decisions/s");
         for (SettingSummary setting : shown()) {
-            double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
             row(
                     label(setting),
-                    "" + setting.runs().size(),
+                    figure(setting, goal),
                     setting.decided().map(NumberText::percent).orElse(""),
-                    setting.quantile(Metric.LATENCY, 0.5)
-                            .map(NumberText::millis)
-                            .orElse(""),
                     estimate(setting, Metric.ROUNDS),
-                    estimate(setting, Metric.PHASES),
                     estimate(setting, Metric.MESSAGES),
-                    setting.messagesByPurpose(NumberText::number),
-                    setting.throughput().map(it -> number(it.estimate())).orElse(""),
-                    closings == 0 ? "" : NumberText.percent(setting.sum(Metric.TIMEOUT) / closings),
-                    number(setting.sum(Metric.LATE)),
-                    number(setting.sum(Metric.EARLY)),
-                    setting.overrides(),
-                    setting.fallbacks(),
-                    ToldResults.share(setting.origins()));
+                    setting.throughput().map(it -> number(it.estimate())).orElse(""));
         }
         close();
+        out.append("<details><summary>Runs, phases and messages</summary>\n");
+        runsAndMessages();
+        out.append("</details>\n<details><summary>Timeouts, and the help of the runtime</summary>\n");
+        timeoutsAndHelp();
+        out.append("</details>\n");
         if (summary.settings().size() > MOST_ROWS) {
             paragraph(
                     "The first " + MOST_ROWS + " of " + summary.settings().size() + "; all are in summary.json.",
                     "muted");
         }
+    }
+
+    private void runsAndMessages() {
+        open(
+                "setting",
+                "runs",
+                "median of run medians, ms",
+                "phases",
+                "algorithm + signals + notices",
+                "late messages",
+                "early");
+        for (SettingSummary setting : shown()) {
+            row(
+                    label(setting),
+                    "" + setting.runs().size(),
+                    setting.quantile(Metric.LATENCY, 0.5)
+                            .map(NumberText::millis)
+                            .orElse(""),
+                    estimate(setting, Metric.PHASES),
+                    setting.messagesByPurpose(NumberText::number),
+                    number(setting.sum(Metric.LATE)),
+                    number(setting.sum(Metric.EARLY)));
+        }
+        close();
+    }
+
+    private void timeoutsAndHelp() {
+        open("setting", "closed by timeout", "overridden", "fell back", "forwarded");
+        for (SettingSummary setting : shown()) {
+            double closings = setting.sum(Metric.ENOUGH) + setting.sum(Metric.TIMEOUT) + setting.sum(Metric.CATCH_UP);
+            row(
+                    label(setting),
+                    closings == 0 ? "" : NumberText.percent(setting.sum(Metric.TIMEOUT) / closings),
+                    setting.overrides(),
+                    setting.fallbacks(),
+                    ToldResults.share(setting.origins()));
+        }
+        close();
     }
 
     /** How many instances kept the assumptions, and so are covered by any proof of the claims. */
@@ -416,11 +441,15 @@ final class ReportPage {
     }
 
     private void open(String... headers) {
-        table = new PageTable(List.of(headers));
+        table = new PageTable("", TEXT_SIZE, cells(headers));
     }
 
     private void row(String... fields) {
-        table.add(List.of(fields));
+        table.add("", cells(fields));
+    }
+
+    private static List<Cell> cells(String... texts) {
+        return Stream.of(texts).map(Cell::of).toList();
     }
 
     private void close() {
@@ -438,13 +467,5 @@ final class ReportPage {
 
     private static String text(String words) {
         return XmlText.content(words);
-    }
-
-    private static String style() {
-        try (InputStream in = ReportPage.class.getResourceAsStream("report.css")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the style sheet cannot be read", e);
-        }
     }
 }

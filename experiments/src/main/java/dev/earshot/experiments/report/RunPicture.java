@@ -2,6 +2,7 @@ package dev.earshot.experiments.report;
 
 import dev.earshot.experiments.Setting;
 import dev.earshot.experiments.run.Run;
+import dev.earshot.specs.engine.plumbing.PageStyle;
 import dev.earshot.specs.engine.plumbing.XmlText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ record RunPicture(String run, boolean isMedian, String svg) {
     private static final String FIGURE = "<figure class=\"wide\" id=\"timeline\">";
 
     private static final Pattern IN_PAGE = Pattern.compile(
-            OPENING + "(?:" + MEDIAN + "|" + OTHER + ")([^<]*, seed -?[0-9]+)\\.[^<]*</p>\\s*" + FIGURE
+            OPENING + "(?:" + MEDIAN + "|" + OTHER + ")([^<]*, seed -?[0-9]+)\\.[^<]*</p>\\s*(?:<div [^>]*>)?" + FIGURE
                     + "(.*?)</figure>",
             Pattern.DOTALL);
 
@@ -61,6 +62,6 @@ record RunPicture(String run, boolean isMedian, String svg) {
                 + ". A lane is a process, a box a round, empty if it was closed because enough was heard,"
                 + " strongly shaded by its timeout, faintly to catch up; a line is a message of a round that arrives,"
                 + " and a thick bar a result. Point at a box to see its heard-of set.</p>\n"
-                + FIGURE + svg + "</figure>\n";
+                + PageStyle.drawing(Timeline.WIDTH, FIGURE + svg + "</figure>");
     }
 }

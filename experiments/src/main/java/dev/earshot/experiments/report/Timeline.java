@@ -21,7 +21,8 @@ import java.util.function.Predicate;
  * message.
  */
 final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watcher<P>, RunObserver<P> {
-    private static final int WIDTH = 1040;
+    static final int WIDTH = 1040;
+
     private static final int LEFT = 52;
     private static final int TOP = 30;
     private static final int LANE = 62;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -107,6 +108,24 @@ class PlotTest {
         assertThat(none)
                 .contains("l8 8m0 -8l-8 8", "\u00d7 undecided")
                 .doesNotContain("nothing was measured", "NaN", "Infinity");
+    }
+
+    @Test
+    void the_crosses_of_lines_that_are_undecided_at_one_place_do_not_hide_each_other() {
+        List<Point> points = List.of(new Point(1, 5), new Point(2, Double.POSITIVE_INFINITY));
+        String svg = new Plot("t", "x", "y")
+                .line("", "a", NEUTRAL, points)
+                .line("", "b", NEUTRAL, points)
+                .svg();
+
+        List<Double> heights = Pattern.compile(" ([0-9.]+)l8 8m0 -8l-8 8")
+                .matcher(svg)
+                .results()
+                .map(cross -> Double.valueOf(cross.group(1)))
+                .toList();
+
+        assertThat(heights).hasSize(2);
+        assertThat(heights.get(0) - heights.get(1)).isGreaterThan(8);
     }
 
     @Test

@@ -153,7 +153,7 @@ class ExperimentReportTest {
             }
         }
         ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of(), file -> {});
-        return Files.readString(folder.resolve("report.html")).replaceAll("</td><td[^>]*>", " | ");
+        return Files.readString(folder.resolve("report.html")).replaceAll("</t[dh]><td[^>]*>", " | ");
     }
 
     @Tag("medium")
@@ -164,13 +164,14 @@ class ExperimentReportTest {
 
         assertThat(page(timeouts, millis, new int[] {13, 20, 20, 20}))
                 .contains(
-                        "all | 20ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | mean<",
+                        "all | 20ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | winner | mean<",
+                        "<tr class=\"winner\"><th scope=\"row\">all | 20ms |",
                         "all | 30ms | 100 % | 8 [8, 8] | 1.000 [1.000, 1.000] | as good | <",
                         "all | 40ms | 100 % | 9 [9, 9] | 1.125 [1.125, 1.125] | worse | <")
                 .containsPattern("10ms . 65 % .* left out");
         assertThat(page(timeouts, millis, new int[] {13, 19, 0, 0}))
                 .containsPattern("20ms . 95 % .* left out")
-                .doesNotContain("| as good", "| mean");
+                .doesNotContain("| as good", "| winner", "| mean");
     }
 
     @Tag("medium")

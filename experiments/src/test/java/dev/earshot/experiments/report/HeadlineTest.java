@@ -98,7 +98,7 @@ class HeadlineTest {
     @Test
     void a_recommendation_says_where_nothing_was_decided() {
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 10 20 1? 20"))
-                .endsWith("for 3 of the 4 values of delay, and is not ranked for 1.");
+                .endsWith("for 3 of the 4 values of delay (delay=1ms; delay=2ms; delay=3ms), and is not ranked for 1.");
         assertThat(headline(TWO + "delay: [1ms, 2ms]\n", "10 20 1? 1?"))
                 .endsWith("for delay=1ms, and none is ranked for delay=2ms.");
     }
@@ -112,6 +112,11 @@ class HeadlineTest {
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms]\n", "10 20 40 30 50~ 51~"))
                 .endsWith(start + "delay=1ms and timeout=2s for delay=2ms, while the runs cannot tell for delay=3ms.");
         assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms]\n", "10 20 10 20 40 30 50~ 51~"))
-                .endsWith(start + "2 of the 4 values of delay, but worse for 1, while the runs cannot tell for 1.");
+                .endsWith(
+                        start
+                                + "2 of the 4 values of delay (delay=1ms; delay=2ms), but worse for 1, while the runs cannot tell for 1.");
+        assertThat(headline(TWO + "delay: [1ms, 2ms, 3ms, 4ms, 5ms]\n", "20 10 10 20 10 20 10 20 10 20"))
+                .endsWith(start
+                        + "4 of the 5 values of delay (delay=2ms; delay=3ms; delay=4ms; and 1 more), but worse for 1.");
     }
 }

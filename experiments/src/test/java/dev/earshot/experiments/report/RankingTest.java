@@ -53,7 +53,7 @@ class RankingTest {
 
     private String page(Summary summary) throws Exception {
         ExperimentReport.write(summary, folder, Map.of(), file -> {});
-        return Files.readString(folder.resolve("report.html")).replaceAll("</td><td[^>]*>", " | ");
+        return Files.readString(folder.resolve("report.html")).replaceAll("</t[dh]><td[^>]*>", " | ");
     }
 
     @Test
@@ -61,7 +61,7 @@ class RankingTest {
         Summary summary = summary(20, Set.of(0), 50, 100, 200);
 
         assertThat(sentence(summary)).isEqualTo("lowest mean latency: timeout=2s; violates a claim: 1s; worse: 3s");
-        assertThat(page(summary)).contains("| violates a claim | <", "| as good | mean");
+        assertThat(page(summary)).contains("| violates a claim | <", "| winner | mean");
         assertThat(sentence(summary(20, Set.of(0, 1, 2), 50, 100, 200)))
                 .isEqualTo("lowest mean latency: none; violates a claim: 1s, 2s, 3s");
     }

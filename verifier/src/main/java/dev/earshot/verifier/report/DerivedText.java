@@ -43,7 +43,7 @@ final class DerivedText {
                     .ifPresent(run ->
                             text.append(RunTable.of(run, style.width() - 4).indent(4)));
         }
-        return text + (howToPaste(derived) + ":").indent(2) + derived.java().indent(4);
+        return text + (howToPaste() + ":").indent(2) + derived.java().indent(4);
     }
 
     /** That the rounds cannot be weakened by one step; empty if they ask for nothing. */
@@ -67,7 +67,7 @@ final class DerivedText {
                 .orElse("refuted by the solver, with inputs that the search lacks");
     }
 
-    static String howToPaste(DerivedRounds derived) {
+    private static String howToPaste() {
         return "to claim them, import " + PerRound.class.getName() + ", and paste this into specify";
     }
 }

@@ -84,7 +84,7 @@ final class HtmlGraph {
         boolean dense = space.edges().stream().mapToInt(List::size).sum() > MANY;
         page.open("div", "class", dense ? "graph dense card" : "graph card", "role", "group", "aria-label", caption);
         page.element("p", caption, "class", "muted");
-        page.open("div", "class", "scroll drawing");
+        page.open("div", "class", "scroll states");
         page.open(
                         "svg",
                         "width",

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.PageTable;
+import dev.earshot.specs.engine.plumbing.PageTable.Cell;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.LivenessRequirements;
 import dev.earshot.verifier.Report;
@@ -67,9 +69,7 @@ final class HtmlProtocol {
         obligations();
         if (!report.relations().isBlank()) {
             details("Relations read from the code");
-            page.element("pre", report.relations().stripTrailing(), "tabindex", "0")
-                    .close()
-                    .line();
+            page.element("pre", report.relations().stripTrailing()).close().line();
         }
         environment();
         page.close().line();
@@ -85,8 +85,8 @@ final class HtmlProtocol {
             page.element("h3", "The code cannot be read, so nothing was verified")
                     .line();
             report.refusals()
-                    .forEach(refusal -> page.element("pre", TextReport.refused(refusal), "tabindex", "0")
-                            .line());
+                    .forEach(refusal ->
+                            page.element("pre", TextReport.refused(refusal)).line());
             page.close().line();
         }
     }
@@ -103,9 +103,8 @@ final class HtmlProtocol {
     }
 
     private void claims() {
-        String label = "Claims of " + report.protocol();
-        page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", label)
-                .open("table", "class", "claims")
+        page.open("div", "class", "table")
+                .open("table", "class", "claims", "aria-label", "Claims of " + report.protocol())
                 .open("thead")
                 .open("tr");
         page.element("th", "Verdict", "scope", "col").element("th", "Claim", "scope", "col");
@@ -182,8 +181,9 @@ final class HtmlProtocol {
         derived.rounds().forEach(round -> page.element("li", round.name() + ": " + round.condition()));
         page.close().line();
         derived.remarks().forEach(remark -> page.element("p", remark).line());
-        page.element("p", DerivedText.howToPaste(derived) + ":");
-        page.element("pre", derived.java(), "tabindex", "0").line();
+        page.element("p", "To claim them, add these imports:").element("pre", DerivedRounds.imports());
+        page.element("p", "Then paste this into specify:");
+        page.element("pre", derived.java()).line();
         DerivedText.ofWeakenings(derived).ifPresent(summary -> {
             details(summary);
             for (int i = 0; i < derived.weakenings().size(); i++) {
@@ -244,8 +244,7 @@ final class HtmlProtocol {
 
     private void code(List<String> lines) {
         if (!lines.isEmpty()) {
-            page.element("pre", String.join("\n", lines), "class", "advice", "tabindex", "0")
-                    .line();
+            page.element("pre", String.join("\n", lines)).line();
         }
     }
 
@@ -255,7 +254,7 @@ final class HtmlProtocol {
             Explanation.bounded(unknown).ifPresent(held -> page.element("p", held));
             if (!unknown.leaf().isBlank()) {
                 page.element("p", "What could not be proved:")
-                        .element("pre", unknown.leaf().strip(), "tabindex", "0");
+                        .element("pre", unknown.leaf().strip());
             }
         } else if (verdict instanceof Verdict.Given given) {
             page.open("p").text(Explanation.resting(given)).close();
@@ -291,41 +290,34 @@ final class HtmlProtocol {
             return;
         }
         details(Columns.count(count, "obligation"));
-        page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", "Obligations")
-                .open("table", "class", "obligations")
-                .open("thead")
-                .open("tr");
-        for (String title : List.of("Obligation", "Place", "Verdict")) {
-            page.element("th", title, "scope", "col");
-        }
-        page.element("th", "Effort (rlimit)", "scope", "col", "class", "number");
-        page.element("th", "Time", "scope", "col", "class", "number")
-                .close()
-                .close()
-                .line();
+        List<Cell> headings = List.of(
+                Cell.of("Obligation"),
+                Cell.of("Place"),
+                Cell.of("Verdict"),
+                Cell.of("Effort (rlimit)", "number"),
+                Cell.of("Time", "number"));
+        PageTable table = new PageTable("obligations", Page.TEXT_SIZE, headings);
         for (ClaimReport claim : report.claims()) {
             if (!claim.obligations().isEmpty()) {
-                page.open("tbody").open("tr");
-                page.element("th", claim.name(), "scope", "rowgroup", "colspan", "5")
-                        .close()
-                        .line();
-                claim.obligations().forEach(this::obligation);
-                page.close().line();
+                table.add("claim", List.of(Cell.of(claim.name())));
+                claim.obligations().forEach(obligation -> table.add("", cells(obligation)));
             }
         }
-        page.close().close().close().line();
+        page.raw(table.html()).close().line();
     }
 
-    private void obligation(ObligationReport obligation) {
+    private static List<Cell> cells(ObligationReport obligation) {
         String kind = HtmlReport.css(VerdictKind.of(obligation.verdict()));
-        page.open("tr").element("td", obligation.name());
-        page.open("td").element("code", obligation.where().toString()).close();
-        page.open("td")
-                .element("span", obligation.verdict().strength(), "class", "verdict " + kind)
-                .close();
-        page.element("td", Columns.number(obligation.effort()), "class", "number");
-        page.element("td", obligation.cached() ? "cached" : Columns.time(obligation.time()), "class", "number");
-        page.close().line();
+        return List.of(
+                Cell.of(obligation.name()),
+                new Cell(
+                        new Markup()
+                                .element("code", obligation.where().toString())
+                                .toString(),
+                        ""),
+                Cell.of(obligation.verdict().strength(), "verdict " + kind),
+                Cell.of(Columns.number(obligation.effort()), "number"),
+                Cell.of(obligation.cached() ? "cached" : Columns.time(obligation.time()), "number"));
     }
 
     private void environment() {

@@ -1,11 +1,14 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.PageTable;
+import dev.earshot.specs.engine.plumbing.PageTable.Cell;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.verdict.account.ClaimStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -120,45 +123,40 @@ final class HtmlReport {
                 .toList());
         page.open("section", "aria-labelledby", "protocols").line();
         page.element("h2", "Algorithms", "id", "protocols").line();
-        page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-labelledby", "protocols")
-                .open("table", "class", "overview")
-                .open("thead")
-                .open("tr");
-        page.element("th", "Algorithm", "scope", "col");
-        shown.forEach(outcome -> page.element("th", outcome.title(), "scope", "col", "class", "number"));
-        page.element("th", "Time", "scope", "col", "class", "number")
-                .close()
-                .close()
-                .line();
-        page.open("tbody").line();
+        List<Cell> headings = new ArrayList<>(List.of(Cell.of("Algorithm")));
+        shown.forEach(outcome -> headings.add(Cell.of(outcome.title(), "number")));
+        headings.add(Cell.of("Time", "number"));
+        PageTable table = new PageTable("overview", Page.TEXT_SIZE, headings);
         for (int i : order) {
-            Report report = reports.all().get(i);
-            page.open("tr").open("th", "scope", "row");
-            boolean holds = report.exitCode() == 0;
-            page.element(
-                    "span",
-                    holds ? "✓ " : "✗ ",
-                    "class",
-                    holds ? "mark proved" : "mark refuted",
-                    "aria-hidden",
-                    "true");
-            page.element("a", report.protocol(), "href", "#" + anchor(i));
-            page.element("span", holds ? " (holds)" : " (does not hold)", "class", "unseen")
-                    .close();
-            boolean hasNoVerdicts = !report.refusals().isEmpty() || ClaimAccounting.claimsNothing(report);
-            if (hasNoVerdicts) {
-                String why = report.refusals().isEmpty() ? "claims nothing" : "cannot be read";
-                page.element("td", why, "colspan", "" + shown.size(), "class", "verdict refuted");
-            }
-            for (VerdictKind outcome : hasNoVerdicts ? List.<VerdictKind>of() : shown) {
-                long count = Reports.count(report.claims(), outcome);
-                page.element("td", "" + count, "class", "number " + (count == 0 ? "zero" : css(outcome)));
-            }
-            page.element("td", Columns.time(report.time()), "class", "number")
-                    .close()
-                    .line();
+            table.add("", overviewRow(i, shown));
         }
-        page.close().close().close().close().line();
+        page.raw(table.html()).close().line();
+    }
+
+    private List<Cell> overviewRow(int index, List<VerdictKind> shown) {
+        Report report = reports.all().get(index);
+        boolean holds = report.exitCode() == 0;
+        Markup name = new Markup()
+                .element(
+                        "span",
+                        holds ? "✓ " : "✗ ",
+                        "class",
+                        holds ? "mark proved" : "mark refuted",
+                        "aria-hidden",
+                        "true")
+                .element("a", report.protocol(), "href", "#" + anchor(index))
+                .element("span", holds ? " (holds)" : " (does not hold)", "class", "unseen");
+        List<Cell> cells = new ArrayList<>(List.of(new Cell(name.toString(), "")));
+        if (!report.refusals().isEmpty() || ClaimAccounting.claimsNothing(report)) {
+            cells.add(Cell.of(report.refusals().isEmpty() ? "claims nothing" : "cannot be read", "verdict refuted"));
+            return cells;
+        }
+        for (VerdictKind outcome : shown) {
+            long count = Reports.count(report.claims(), outcome);
+            cells.add(Cell.of("" + count, "number " + (count == 0 ? "zero" : css(outcome))));
+        }
+        cells.add(Cell.of(Columns.time(report.time()), "number"));
+        return cells;
     }
 
     private void legend() {

@@ -2,12 +2,15 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.plumbing.PageTable;
+import dev.earshot.specs.engine.plumbing.PageTable.Cell;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.report.diagram.RunPage;
 import dev.earshot.verifier.report.diagram.RunView;
 import dev.earshot.verifier.report.diagram.StepRange;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * A page for a browser, made of paragraphs, tables and executed runs, in the style of the verification report. Like
@@ -19,6 +22,9 @@ import java.util.Locale;
 public final class Page {
     /** Of one run: processes times rounds. */
     private static final int MOST_BOXES = 2_000;
+
+    /** Of tables, in pixels. */
+    static final int TEXT_SIZE = 14;
 
     private final String title;
     private final Markup body = new Markup();
@@ -51,7 +57,7 @@ public final class Page {
 
     /** Adds a text whose line breaks and spaces count. */
     public Page text(String text) {
-        body.element("pre", text.stripTrailing(), "tabindex", "0").line();
+        body.element("pre", text.stripTrailing()).line();
         return this;
     }
 
@@ -67,20 +73,13 @@ public final class Page {
                         "table \"" + caption + "\" has " + header.size() + " columns, but a row is " + row);
             }
         }
-        body.open("div", "class", "scroll card", "tabindex", "0", "role", "region", "aria-label", caption);
-        body.open("table").element("caption", caption).open("thead").open("tr");
-        for (int i = 0; i < header.size(); i++) {
-            body.element("th", header.get(i), "scope", "col", "class", alignment(rows, i));
-        }
-        body.close().close().open("tbody").line();
-        for (List<String> row : rows) {
-            body.open("tr");
-            for (int i = 0; i < row.size(); i++) {
-                body.element("td", row.get(i), "class", alignment(rows, i));
-            }
-            body.close().line();
-        }
-        body.close().close().close().line();
+        List<String> styles = IntStream.range(0, header.size())
+                .mapToObj(i -> alignment(rows, i))
+                .toList();
+        PageTable table = new PageTable("card", TEXT_SIZE, cells(header, styles));
+        table.caption(caption);
+        rows.forEach(row -> table.add("", cells(row, styles)));
+        body.raw(table.html());
         return this;
     }
 
@@ -88,11 +87,14 @@ public final class Page {
     public Page bars(String caption, List<Long> numbers) {
         long largest =
                 Math.max(1, numbers.stream().mapToLong(Long::longValue).max().orElse(1));
-        body.open("div", "class", "scroll card", "tabindex", "0", "role", "region", "aria-label", caption);
-        body.open("table").element("caption", caption).open("tbody").line();
+        body.open("div", "class", "table");
+        body.open("table", "class", "card")
+                .element("caption", caption)
+                .open("tbody")
+                .line();
         for (int i = 0; i < numbers.size(); i++) {
-            body.open("tr").element("th", "" + i, "scope", "row", "class", "number");
-            body.element("td", String.format(Locale.ROOT, "%,d", numbers.get(i)), "class", "number");
+            body.open("tr").element("th", "" + i, "scope", "row", "class", "number whole");
+            body.element("td", String.format(Locale.ROOT, "%,d", numbers.get(i)), "class", "number whole");
             body.open("td", "style", "width:20rem", "aria-hidden", "true");
             body.open("svg", "width", "100%", "height", "10", "viewBox", "0 0 100 1", "preserveAspectRatio", "none");
             String width = String.format(Locale.ROOT, "%.2f", 100.0 * numbers.get(i) / largest);
@@ -102,6 +104,12 @@ public final class Page {
         }
         body.close().close().close().line();
         return this;
+    }
+
+    private static List<Cell> cells(List<String> texts, List<String> styles) {
+        return IntStream.range(0, texts.size())
+                .mapToObj(i -> Cell.of(texts.get(i), styles.get(i)))
+                .toList();
     }
 
     private static String alignment(List<List<String>> rows, int column) {

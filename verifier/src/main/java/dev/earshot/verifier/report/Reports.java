@@ -1,13 +1,12 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.engine.plumbing.PageStyle;
 import dev.earshot.specs.engine.plumbing.WholeFiles;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -196,13 +195,6 @@ public final class Reports {
     }
 
     static String resource(String name) {
-        try (InputStream stream = Reports.class.getResourceAsStream(name)) {
-            if (stream == null) {
-                throw new AssertionError(name + " is not beside " + Reports.class.getName());
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " of " + Reports.class.getName() + " cannot be read", e);
-        }
+        return PageStyle.read(Reports.class.getResourceAsStream(name));
     }
 }

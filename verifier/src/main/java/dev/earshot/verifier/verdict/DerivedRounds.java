@@ -1,9 +1,12 @@
 package dev.earshot.verifier.verdict;
 
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +30,9 @@ public record DerivedRounds(
         List<String> remarks,
         String java,
         List<WeakerRounds> weakenings) {
+    /** The classes that {@link #java} may name. */
+    public static final List<Class<?>> IMPORTS = List.of(Consensus.class, PerRound.class);
+
     /**
      * The name of a round, and its condition in words.
      *
@@ -50,5 +56,10 @@ public record DerivedRounds(
         rounds = List.copyOf(rounds);
         remarks = List.copyOf(remarks);
         weakenings = List.copyOf(weakenings);
+    }
+
+    /** The declarations that {@link #java} needs at the top of its file, one on each line. */
+    public static String imports() {
+        return IMPORTS.stream().map(type -> "import " + type.getName() + ";").collect(Collectors.joining("\n"));
     }
 }

@@ -48,7 +48,10 @@ class HtmlReportTest {
     @Test
     void a_run_shows_what_each_process_heard_and_changed() {
         assertThat(PAGE)
-                .contains("<mark>1 → <b>0</b></mark>", "<td>1 to all</td><td>p0 p2</td><td>got p0 p2; lost p1</td>")
+                .contains(
+                        "<mark>1 → <b>0</b></mark>",
+                        "<td data-heading=\"sent\">1 to all</td><td data-heading=\"heard of\">p0 p2</td>"
+                                + "<td data-heading=\"events\">got p0 p2; lost p1</td>")
                 .contains("class=\"box blamed\"", "✗ breaks &quot;agreement&quot; at p0 p1")
                 .contains(">1 Vote</text>");
     }

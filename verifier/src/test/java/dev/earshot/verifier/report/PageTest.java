@@ -68,7 +68,8 @@ class PageTest {
         assertThat(page)
                 .startsWith("<!DOCTYPE html>\n")
                 .contains("<h1>Exploration of &lt;HalfRule&gt;</h1>", "<p>n &lt; 4</p>", "a\n  b &amp; c</pre>")
-                .contains("<td class=\"words\">init</td><td class=\"number\">4</td>")
+                .contains(
+                        "<th scope=\"row\" class=\"words\">init</th><td data-heading=\"states\" class=\"number\">4</td>")
                 .contains("<article class=\"finding refuted\"><h3>agreement</h3>", ">1 Vote</text>")
                 .doesNotContain("http://", "https://", "<script")
                 .endsWith("</html>\n");

@@ -1,4 +1,4 @@
-/** Hashes, files and quoting, for all modules. Nothing here knows of algorithms. */
+/** Hashes, files, quoting and the blocks of pages, for all modules. Nothing here knows of algorithms. */
 @NullMarked
 package dev.earshot.specs.engine.plumbing;
 

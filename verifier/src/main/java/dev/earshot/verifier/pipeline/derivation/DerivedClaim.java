@@ -2,15 +2,14 @@ package dev.earshot.verifier.pipeline.derivation;
 
 import static dev.earshot.verifier.infer.search.SpecStatementWriter.quoted;
 
-import dev.earshot.specs.Consensus;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.question.BareTermination;
 import dev.earshot.verifier.pipeline.derivation.search.CounterFacts;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,8 +73,7 @@ record DerivedClaim(BareTermination<?> termination, List<List<String>> condition
         statements.addAll(facts.invariants());
         statements.add(statement(name, rounds("Consensus.allDecided()")));
         try (Pasted pasted = new Pasted(protocol.type(), "DerivedGoodRounds")) {
-            pasted.importing(Consensus.class);
-            pasted.importing(PerRound.class);
+            DerivedRounds.IMPORTS.forEach(pasted::importing);
             Protocol<?> copy = pasted.protocol(protocol.parameters(), any -> true, statements);
             return prover.verify(withConditionsOf(copy, name), termination.name(), units);
         } catch (IOException e) {

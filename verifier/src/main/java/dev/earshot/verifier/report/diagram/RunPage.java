@@ -3,6 +3,9 @@ package dev.earshot.verifier.report.diagram;
 import static dev.earshot.verifier.report.diagram.XmlEscaper.escaped;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.engine.plumbing.PageStyle;
+import dev.earshot.specs.engine.plumbing.PageTable;
+import dev.earshot.specs.engine.plumbing.PageTable.Cell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,10 +19,9 @@ import java.util.stream.Collectors;
  */
 public final class RunPage {
     /** The style of a {@link #fragment}. */
-    public static final String CSS = SpaceTimeSvg.CSS + XmlEscaper.resource("stepper.css");
+    public static final String CSS = PageStyle.CSS + SpaceTimeSvg.CSS + XmlEscaper.resource("stepper.css");
 
-    /** A wider diagram scrolls instead of shrinking. */
-    private static final int WIDEST = 1250;
+    private static final int TEXT_SIZE = 12;
 
     private final RunView run;
     private final StepRange window;
@@ -78,8 +80,7 @@ public final class RunPage {
 
     private String stepper(int checked, boolean focused) {
         SpaceTimeSvg.Strips diagram = SpaceTimeSvg.strips(run, window);
-        out.append("<div class=\"earshot-run stepper").append(diagram.width() > WIDEST ? " wide" : "");
-        out.append("\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"")
+        out.append("<div class=\"earshot-run stepper\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"")
                 .append(XmlEscaper.attribute(RunCaptions.title(run)));
         out.append("\">\n<p class=\"note\">").append(part());
         run.marked()
@@ -97,7 +98,7 @@ public final class RunPage {
             out.append(diagram.steps().get(i - window.firstStep())).append("</label>\n");
             panel(i);
         }
-        return out.append("</div>\n").toString();
+        return PageStyle.drawing(diagram.width(), out + "</div>");
     }
 
     private static String capitalised(String sentence) {
@@ -172,20 +173,19 @@ public final class RunPage {
                 })));
         columns.add(column("events", step, cell -> escaped(String.join("; ", events(step, cell)))));
         columns.removeIf(column -> column.cells().stream().allMatch(String::isEmpty));
-        out.append("<table><thead><tr><td></td>");
-        columns.forEach(
-                column -> out.append("<th>").append(escaped(column.title())).append("</th>"));
-        out.append("</tr></thead><tbody>\n");
+        List<Cell> headings = new ArrayList<>(List.of(Cell.of("")));
+        columns.forEach(column -> headings.add(new Cell(escaped(column.title()), "")));
+        PageTable table = new PageTable("", TEXT_SIZE, headings);
         int row = 0;
         for (Pid p : window.processes()) {
-            out.append("<tr><th>").append(p).append("</th>");
+            List<Cell> cells = new ArrayList<>(List.of(Cell.of(p.toString())));
             for (Column column : columns) {
-                out.append("<td>").append(column.cells().get(row)).append("</td>");
+                cells.add(new Cell(column.cells().get(row), ""));
             }
-            out.append("</tr>\n");
+            table.add("", cells);
             row++;
         }
-        out.append("</tbody></table>\n");
+        out.append(table.html());
     }
 
     private List<String> events(RunStep step, ProcessStep cell) {

@@ -1,11 +1,7 @@
 package dev.earshot.verifier.report.diagram;
 
+import dev.earshot.specs.engine.plumbing.PageStyle;
 import dev.earshot.specs.engine.plumbing.XmlText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 
 /** Escapes and loads the text that goes into SVG and HTML. */
 final class XmlEscaper {
@@ -21,12 +17,8 @@ final class XmlEscaper {
         return XmlText.attribute(ValueFormatter.printable(text));
     }
 
-    /** A style sheet or script of this package, with the same bytes however it was checked out. */
+    /** A style sheet or script of this package. */
     static String resource(String name) {
-        try (InputStream in = Objects.requireNonNull(XmlEscaper.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PageStyle.read(XmlEscaper.class.getResourceAsStream(name));
     }
 }
