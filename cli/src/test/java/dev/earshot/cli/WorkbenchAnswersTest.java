@@ -35,4 +35,28 @@ class WorkbenchAnswersTest {
             assertThat(subject(served)).isEqualTo("all");
         }
     }
+
+    @Test
+    void a_typed_round_is_one_of_the_run_and_undo_says_that_it_has_reopened_a_branch(@TempDir Path folder)
+            throws IOException {
+        try (ServedWorkbench served = new ServedWorkbench(folder, "OneThirdRule", "--no-verify")) {
+            served.post("fork", "branch=1&at=0");
+            served.post("edit", "branch=2&at=0&edit=add&count=4");
+            served.post("edit", "branch=2&at=2&edit=detach");
+            assertThat(served.post("view", "branch=2&at=0&round=abc")
+                            .path("error")
+                            .asText())
+                    .isEqualTo("round is 'abc'; give a whole number from 2 to 5");
+            assertThat(served.post("view", "branch=2&at=0&round=3")
+                            .at("/view/at")
+                            .asInt())
+                    .isEqualTo(1);
+
+            served.post("close", "branch=1&at=0");
+            assertThat(served.post("undo", "branch=2&at=0").path("note").asText())
+                    .isEqualTo("branch 1 is open again");
+            assertThat(served.post("view", "branch=2&at=0").at("/view/offset").asInt())
+                    .isEqualTo(2);
+        }
+    }
 }

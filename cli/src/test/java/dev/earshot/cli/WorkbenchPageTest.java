@@ -297,6 +297,9 @@ class WorkbenchPageTest {
 
             browser.press("Close");
             assertThat(branches(served)).isEmpty();
+            browser.press("Undo");
+            assertThat(branches(served)).containsExactly("2");
+            browser.press("Redo");
             browser.press("Reopen");
             browser.press("Reopen");
             assertThat(branches(served)).containsExactly("1", "2");
@@ -374,6 +377,75 @@ class WorkbenchPageTest {
     }
 
     @Test
+    void a_refused_value_goes_with_its_field_or_its_branch_and_the_claims_come_back_after_a_comparison()
+            throws Exception {
+        try (ServedWorkbench served = shown("OneThirdRule", "--no-verify")) {
+            browser.press("Branch");
+            browser.choose("Compare with", "Compare with 1 OneThirdRule");
+            browser.click("[aria-label=Start]");
+            browser.type("Input of p2", "x");
+            assertThat(browser.text("#error")).contains("the input of p2");
+            browser.type("n", "2");
+            assertThat(browser.text(".toasts")).isEmpty();
+
+            browser.type("Round", "abc");
+            assertThat(browser.text("#error")).contains("round is 'abc'; give a whole number from 0 to 1");
+            assertThat(browser.text("main")).doesNotContain("Claims in this run");
+            browser.press("Close");
+
+            assertThat(branches(served)).containsExactly("1");
+            assertThat(browser.text("main")).contains("Claims in this run");
+            browser.press("SVG");
+            assertThat(browser.text(".toasts")).contains("saved as").doesNotContain("✗");
+        }
+    }
+
+    @Test
+    void a_broken_constraint_is_shown_and_a_state_has_all_its_columns() throws IOException {
+        try (ServedWorkbench served = shown("BenOr", "--n", "4", "--no-verify")) {
+            browser.resize(1280);
+            assertThat(browser.clipped("#state")).isEmpty();
+            browser.press("Edit this state");
+            assertThat(browser.clipped("#step")).isEmpty();
+
+            served.post("create", "protocol=Ate&n=7");
+            browser.open(served.address() + "#branch=2&at=0");
+            browser.idle();
+            browser.type("n", "3");
+            assertThat(browser.text("#constraint")).contains("Ate requires");
+            browser.press("Fit the parameters");
+            assertThat(browser.text("#step")).doesNotContain("requires");
+        } finally {
+            browser.resize(0);
+        }
+    }
+
+    @Test
+    void the_derived_good_rounds_are_copied_with_their_imports_and_compile() throws IOException {
+        String unclaimed = "(?s)spec\\.termination\\(.*?;|import [\\w.]*PerRound;";
+        Tutorial.compiled(folder, "TwoThirdsVote", unclaimed, "");
+        try (ServedWorkbench served = shown("TwoThirdsVote", "--classpath", "classes")) {
+            served.status(it -> it.at("/verification/outcome").has("derived"));
+            browser.click(".derived summary");
+            browser.script("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+
+            browser.press("Copy the imports");
+            Object imports = browser.script("return copied");
+            browser.press("Copy the good rounds");
+            Object rounds = browser.script("return copied");
+
+            assertThat(browser.text("#note")).startsWith("copied the good rounds");
+            assertThat(Javac.compiled(
+                            folder.resolve("pasted"),
+                            "tutorial.TwoThirdsVote",
+                            Files.readString(folder.resolve("src/tutorial/TwoThirdsVote.java"))
+                                    .replace("package tutorial;", "package tutorial;" + imports)
+                                    .replace("Consensus.claim(", rounds + "Consensus.claim(")))
+                    .isDirectory();
+        }
+    }
+
+    @Test
     void the_page_says_what_a_change_of_the_code_did_and_keeps_the_selection() throws IOException {
         try (ServedWorkbench served = shown(uniformVote(), "--no-verify")) {
             browser.press("Branch");
@@ -383,7 +455,8 @@ class WorkbenchPageTest {
 
             uniformVote("int x;", "int x");
             await("note", "the sources do not compile, so nothing was executed");
-            assertThat(browser.text("#fault")).contains("UniformVote.java:17", "';' expected");
+            assertThat(browser.text("#fault pre")).contains("UniformVote.java:17", "';' expected");
+            assertThat(browser.find("#fault pre").getCssValue("font-family")).contains("monospace");
             uniformVote(
                     "Integer input) {",
                     "Boolean input) {",

@@ -11,48 +11,54 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The open runs, each with its own history. */
+/**
+ * The open runs, each with its own history. Undo takes back the last edit of a branch or the last closing of any branch,
+ * whichever came later.
+ */
 final class RunBranches {
     private static final int MOST = 50;
     private static final int UNDONE = 500;
 
+    /** A draft, and the number of the action that made it the present one. */
+    private record Version(ScheduleDraft draft, long action) {}
+
     /** One run, with the drafts that undo and redo lead to. */
-    static final class Branch {
+    final class Branch {
         final int id;
         final String name;
-        private final List<ScheduleDraft> history = new ArrayList<>();
+        private final List<Version> history = new ArrayList<>();
         private int now;
+        /** The number of the action that closed it last. */
+        private long closing;
+        /** The place in the history at which undo has reopened it, so that redo closes it there; otherwise -1. */
+        private int reopenedAt = -1;
 
         private Branch(int id, String name, ScheduleDraft draft) {
             this.id = id;
             this.name = name;
-            history.add(draft);
+            history.add(new Version(draft, ++actions));
         }
 
         ScheduleDraft draft() {
-            return history.get(now);
+            return history.get(now).draft();
         }
 
         void edit(ScheduleDraft next) {
             if (!next.equals(draft())) {
                 history.subList(now + 1, history.size()).clear();
-                history.add(next);
+                history.add(new Version(next, ++actions));
                 history.subList(0, Math.max(0, history.size() - 1 - UNDONE)).clear();
                 now = history.size() - 1;
+                reopenedAt = -1;
             }
-        }
-
-        /** Back or forth in the history, as far as it goes. */
-        void move(int steps) {
-            now = Math.max(0, Math.min(now + steps, history.size() - 1));
         }
 
         private JsonBuilder json() {
             return JsonBuilder.of("id", id)
                     .and("name", name)
                     .and("protocol", draft().protocol())
-                    .and("undo", now > 0)
-                    .and("redo", now < history.size() - 1);
+                    .and("undo", now > 0 || closedSinceEditOf(id).isPresent())
+                    .and("redo", now < history.size() - 1 || now == reopenedAt);
         }
     }
 
@@ -61,6 +67,7 @@ final class RunBranches {
     private final Deque<Branch> closed = new ArrayDeque<>();
 
     private int made;
+    private long actions;
 
     /** A new branch, unless this very run is open under this name. */
     Branch open(String name, ScheduleDraft draft) {
@@ -102,7 +109,11 @@ final class RunBranches {
 
     /** Does nothing if the branch is not open. The last branches that were closed can be reopened. */
     void close(int id) {
-        Optional.ofNullable(open.remove(id)).ifPresent(closed::push);
+        Optional.ofNullable(open.remove(id)).ifPresent(branch -> {
+            branch.closing = ++actions;
+            branch.reopenedAt = -1;
+            closed.push(branch);
+        });
         if (closed.size() > MOST) {
             closed.removeLast();
         }
@@ -120,6 +131,38 @@ final class RunBranches {
             open.put(id, branch);
         });
         return get(id);
+    }
+
+    /**
+     * Takes back the last action, if there is one.
+     *
+     * @param id the branch that is shown, if any
+     * @return the branch that is open again, if that action was a closing
+     */
+    Optional<Branch> undo(int id) {
+        Optional<Branch> reopened = closedSinceEditOf(id).map(branch -> reopen(branch.id));
+        if (reopened.isPresent()) {
+            reopened.get().reopenedAt = reopened.get().now;
+        } else {
+            get(id).now = Math.max(0, get(id).now - 1);
+        }
+        return reopened;
+    }
+
+    /** Repeats the action that was taken back last in this branch, if there is one. */
+    void redo(int id) {
+        Branch branch = get(id);
+        if (branch.now == branch.reopenedAt) {
+            close(id);
+        } else if (branch.now < branch.history.size() - 1) {
+            branch.now++;
+            branch.history.set(branch.now, new Version(branch.draft(), ++actions));
+        }
+    }
+
+    private Optional<Branch> closedSinceEditOf(int id) {
+        long edited = has(id) ? get(id).history.get(get(id).now).action() : 0;
+        return Optional.ofNullable(closed.peek()).filter(branch -> branch.closing > edited);
     }
 
     List<JsonBuilder> closedJson() {

@@ -1,5 +1,6 @@
 package dev.earshot.cli.ui;
 
+import dev.earshot.specs.engine.plumbing.PageStyle;
 import dev.earshot.verifier.report.diagram.SpaceTimeSvg;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ final class WebAssets {
             return Optional.empty();
         }
         Optional<String> text = switch (name) {
+            case "blocks.css" -> Optional.of(PageStyle.CSS);
             case "diagram.css" -> Optional.of(SpaceTimeSvg.CSS);
             case "preact.js" -> preact();
             default -> resource(name);

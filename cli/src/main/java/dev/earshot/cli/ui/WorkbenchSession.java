@@ -116,7 +116,7 @@ final class WorkbenchSession implements AutoCloseable {
                 JsonBuilder.of("runs", kept.names())
                         .and("folder", kept.folder().toString())
                         .andText("protocols", runner.call(Task.PROTOCOLS, form).text());
-            case VIEW -> view(form);
+            case VIEW -> view(form.has("round") ? form.with("at", stepOfRound(form)) : form);
             case CREATE -> shown(create(form), form);
             case OPEN -> shown(open(kept.file(form.text("name"))), form);
             case UPLOAD ->
@@ -132,12 +132,18 @@ final class WorkbenchSession implements AutoCloseable {
                 shown(branches.open(form.text("name"), verification.run(id(form, "job"), id(form, "run"))), form);
             case EDIT -> {
                 Branch branch = branch(form);
-                branch.edit(
-                        runner.call(Task.EDIT, form, branch.draft()).drafts().get(0));
+                Done done = runner.call(Task.EDIT, form, branch.draft());
+                branch.edit(done.drafts().get(0));
+                note = done.text();
                 yield view(form.has("then") ? form.with("at", form.text("then")) : form);
             }
-            case UNDO, REDO -> {
-                branch(form).move(route == Route.UNDO ? -1 : 1);
+            case UNDO -> {
+                Optional<Branch> reopened = branches.undo(id(form, "branch"));
+                note = reopened.map(it -> "branch " + it.id + " is open again").orElse("");
+                yield reopened.isPresent() ? shown(reopened.get(), form) : view(form);
+            }
+            case REDO -> {
+                branches.redo(id(form, "branch"));
                 yield view(form);
             }
             case FORK -> {
@@ -172,6 +178,13 @@ final class WorkbenchSession implements AutoCloseable {
 
     private Branch branch(RequestForm form) {
         return branches.get(id(form, "branch"));
+    }
+
+    /** The user counts the rounds before an edited state too. */
+    private int stepOfRound(RequestForm form) {
+        ScheduleDraft draft = branch(form).draft();
+        int last = draft.offset() + draft.rounds().size();
+        return form.number("round", draft.offset(), last) - draft.offset();
     }
 
     /** A new run of the algorithm that the form names. */

@@ -76,13 +76,20 @@ function answer(job, { name, answer: { text, evidence, next, never, definite, ru
     details(summary('Evidence'), pre(evidence.join('\n'))));
 }
 
+function copyable(what, text) {
+  const copy = () => navigator.clipboard.writeText(text).then(
+    () => set({ note: `copied ${what}` }),
+    () => set({ error: `the browser refuses to copy ${what}; select the text, and copy it by hand` }));
+  return div(pre(text), action(`Copy ${what}`, copy));
+}
+
 /** Good rounds that lead to the goal, and the Java that claims them. */
-function derived({ text, proved, rounds, remarks, java }) {
+function derived({ text, proved, rounds, remarks, imports, java }) {
   return div({ class: `answer derived ${proved ? '' : 'open'}` },
     strong(proved ? '' : '? ', text),
     rounds.map((round, i) => p(`${i + 1} ${round}`)),
     remarks.map((remark) => p({ class: 'muted' }, remark)),
-    details(summary('To paste into specify'), pre(java)));
+    details(summary('To paste into specify'), copyable('the imports', imports), copyable('the good rounds', java)));
 }
 
 function verdict(job, claim) {
@@ -119,6 +126,6 @@ export function verdicts() {
     isOurs && outcome.answer && answer(id, { name: 'undecided', answer: outcome.answer }),
     isOurs && outcome.derived && derived(outcome.derived),
     isOurs && outcome.inferred?.length > 0 && details({ id: 'inferred' },
-      summary('Inferred, to paste into specify'), pre(outcome.inferred.join('\n'))),
+      summary('Inferred, to paste into specify'), copyable('the invariants', outcome.inferred.join('\n'))),
     (!isOurs || outcome.error) && action('Verify', verify));
 }

@@ -7,10 +7,11 @@ import { isBroad, picture } from './picture.js';
 import { round } from './round.js';
 import { setup, states } from './states.js';
 
-const { aside, dialog, div, h1, h2, h3, header, input, label, li, main, nav, p, span, strong, ul } = tags;
+const { aside, dialog, div, h1, h2, h3, header, input, label, li, main, nav, p, pre, span, strong, ul } = tags;
 
 const LARGEST_UPLOAD = 20 << 20;
 const current = () => state.branches.find((branch) => branch.id === state.branch);
+const hasHistory = () => state.branch > 0 || state.closed.length > 0;
 const title = (branch) => `${branch.id} ${branch.name}`;
 
 function toolbar() {
@@ -21,9 +22,9 @@ function toolbar() {
     state.view && action([{ name: 'n', value: state.view.n }, ...state.view.parameters].map(({ name, value }) => `${name}=${value}`).join(' '),
       () => goTo(0), { id: 'group', class: 'link', title: 'Set n, parameters and inputs. Key: g' }),
     action('Open…', showLibrary, { title: 'Key: o' }),
-    branch && div({ class: 'group' },
-      action('Undo', () => ask('undo'), { off: !branch.undo, title: 'Key: Ctrl+Z' }),
-      action('Redo', () => ask('redo'), { off: !branch.redo, title: 'Key: Ctrl+Shift+Z' })),
+    hasHistory() && div({ class: 'group' },
+      action('Undo', () => ask('undo'), { off: branch?.undo === false, title: 'Key: Ctrl+Z' }),
+      action('Redo', () => ask('redo'), { off: !branch?.redo, title: 'Key: Ctrl+Shift+Z' })),
     span({ class: 'working', 'aria-hidden': true }, 'running the code…'),
     branch && div({ class: 'group save', role: 'group', 'aria-label': 'Save as' }, span('Save as'),
       formats.map(([format, text]) => action(text, () => save(format)))));
@@ -44,7 +45,7 @@ function branches() {
     closed && action('Reopen', () => ask('reopen', { branch: closed.id }), { title: `Reopen ${title(closed)}, with its history` }),
     others.length > 0 && choice('Compare with', state.against,
       [[0, 'Compare with…'], ...others.map((each) => [each.id, `Compare with ${title(each)}`])],
-      (against) => ask('view', { against }).then(() => set({ wide: state.against > 0 }))));
+      (against) => ask('view', { against })));
 }
 
 function problem() {
@@ -52,7 +53,7 @@ function problem() {
   const fault = view?.thrown ?? state.fault;
   if (!fault) return null;
   const where = view ? `The run stops ${fault.step ? 'in' : 'at'} ${stepName(view, fault.step)}` : 'This run cannot be loaded';
-  return p({ class: 'problem', id: 'fault' }, strong(`✗ ${where}: `), fault.why, ' ',
+  return div({ class: 'problem', id: 'fault' }, strong(`✗ ${where}: `), state.compiles ? fault.why : pre(fault.why), ' ',
     view && view.at !== fault.step && action('Go there', () => goTo(fault.step)));
 }
 
@@ -79,7 +80,7 @@ function library({ runs, folder, protocols }) {
 }
 
 function errors() {
-  const refusals = [...state.refused.values()].map(({ branch, why }) => (branch === state.branch ? why : `in branch ${branch}, ${why}`));
+  const refusals = [...state.refused.values()].map(({ fields: { branch }, why }) => (branch === state.branch ? why : `in branch ${branch}, ${why}`));
   const lines = state.lost
     ? ['the server does not answer; reload the page, or start earshot ui again and open its new address']
     : [...refusals, state.error].filter(Boolean);
@@ -127,7 +128,7 @@ function pressed(event) {
   const scrolls = event.target.matches('.sheet, .scroll') && event.target.scrollWidth > event.target.clientWidth;
   if (scrolls && event.key.startsWith('Arrow')) return;
   const command = event.ctrlKey || event.metaKey;
-  if (command && state.branch && ['z', 'y'].includes(event.key.toLowerCase())) {
+  if (command && hasHistory() && ['z', 'y'].includes(event.key.toLowerCase())) {
     ask(event.key.toLowerCase() === 'y' || event.shiftKey ? 'redo' : 'undo');
   } else if (!command && !event.altKey && KEYS[event.key] && (state.view || event.key === 'o')) {
     KEYS[event.key]();

@@ -90,13 +90,12 @@ function ends(view) {
 }
 
 function stepper(view) {
-  const jump = (text) => ({ at: /^\d+$/.test(text.trim()) ? Math.max(0, Math.min(text - view.offset, view.rounds)) : text });
   return div({ class: 'bar', role: 'group', 'aria-label': 'Steps' },
     action('⇤', () => goTo(0), { off: view.at === 0, 'aria-label': 'Start', title: 'Key: g' }),
     action('←', () => move(-1), { off: view.at === 0, 'aria-label': 'Previous round', title: 'Key: k or ←' }),
     action('→', () => move(1), { off: view.at === view.rounds, 'aria-label': 'Next round', title: 'Key: j or →' }),
     action('⇥', () => goTo(view.rounds), { off: view.at === view.rounds, 'aria-label': 'End', title: 'Key: G' }),
-    span('round ', field('Round', view.offset + view.at, jump, { size: 3 }), ` of ${view.offset + view.rounds}`),
+    span('round ', field('Round', view.offset + view.at, (round) => ({ round }), { size: 3 }), ` of ${view.offset + view.rounds}`),
     view.rounds > view.window?.last - view.window?.first && input({
       type: 'range', 'aria-label': 'Position in the run', min: 0, max: view.rounds, value: view.at,
       onChange: ({ target }) => goTo(Number(target.value)),

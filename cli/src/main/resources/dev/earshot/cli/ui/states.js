@@ -1,23 +1,29 @@
 // The start of a run, with what can be set there, and the state after a step.
 import { edit } from './store.js';
 import { field } from './field.js';
+import { fitted } from './table.js';
 import { action, isOutside, panel, pid, range, tags } from './parts.js';
 
-const { details, div, input, label, p, span, strong, summary, table, tbody, td, th, thead, tr } = tags;
+const { details, div, input, label, p, span, strong, summary } = tags;
 
-/** A column for each process and a row for each of [name, cell]; with many processes, the other way round. */
+/**
+ * A column for each process and a row for each of [name, cell, text]; with many processes, the other way round.
+ * The texts, where a cell has one, say how wide it is.
+ */
 function byProcess(n, rows) {
-  const head = (names) => thead(tr(td(), names.map((name) => th({ scope: 'col' }, name))));
-  const line = (name, cells) => tr(th({ scope: 'row' }, name), cells.map((cell) => td(cell)));
-  return div({ class: 'scroll', tabindex: 0 }, n <= 5
-    ? table({ class: 'values' }, head(range(n).map(pid)), tbody(rows.map(([name, cell]) => line(name, range(n).map(cell)))))
-    : table({ class: 'values' }, head(rows.map(([name]) => name)),
-      tbody(range(n).map((process) => line(pid(process), rows.map(([, cell]) => cell(process)))))));
+  const cell = ([, node, text], process) => ({ node: node(process), text: text?.(process) ?? '' });
+  return n <= 5
+    ? fitted(range(n).map(pid), rows.map((row) => ({ name: row[0], cells: range(n).map((process) => cell(row, process)) })))
+    : fitted(rows.map(([name]) => name), range(n).map((process) => ({ name: pid(process), cells: rows.map((row) => cell(row, process)) })));
 }
+
+/** The border of a field or button takes the room of one more character. */
+const framed = (text) => `${text} `;
 
 const editable = (view, values, which, more) => view.fields.map((name, index) => [name, (process) =>
   field(`${which}${name} of ${pid(process)}`, values[process][index],
-    (value) => ({ edit: 'field', process, field: index, value, ...more }))]);
+    (value) => ({ edit: 'field', process, field: index, value, ...more })),
+  (process) => framed(values[process][index])]);
 
 /** If all invariants hold of a state that cannot occur, one is missing. */
 function invariants(view) {
@@ -51,8 +57,11 @@ export function setup(view) {
       label('n = ', field('n', view.n, (n) => ({ edit: 'size', n }), { inputmode: 'numeric', readonly: Boolean(view.start) })),
       view.parameters.map(({ name, value, meaning }) => label({ title: meaning }, `${name} = `,
         field(`Parameter ${name}`, value, (text) => ({ edit: 'parameter', name, value: text }))))),
+    view.constraint && p({ id: 'constraint', class: 'bad' }, `✗ ${view.name} requires ${view.constraint}. `,
+      view.parameters.length > 0 && action('Fit the parameters', () => edit('fit'))),
     view.start ? start(view) : byProcess(view.n, [['input', (process) =>
-      field(`Input of ${pid(process)}`, view.inputs[process], (value) => ({ edit: 'input', process, value }))]]));
+      field(`Input of ${pid(process)}`, view.inputs[process], (value) => ({ edit: 'input', process, value })),
+    (process) => framed(view.inputs[process])]]));
 }
 
 function coins(tosses, process) {
@@ -67,9 +76,10 @@ export function states(view) {
   const value = (index) => (process) => (view.at > 0 && cells[process].changed.includes(index)
     ? strong({ class: 'changed', title: 'changed in this round' }, cells[process].values[index])
     : span(cells[process].values[index]));
-  const rows = view.fields.map((name, index) => [name, value(index)]);
-  if (!view.fields.includes('decision')) rows.push(['output', (process) => cells[process].output ?? '-']);
-  if (cells.some((cell) => cell.coins.length)) rows.push(['coins', (process) => coins(cells[process].coins, process)]);
+  const output = (process) => cells[process].output ?? '-';
+  const rows = view.fields.map((name, index) => [name, value(index), (process) => cells[process].values[index]]);
+  if (!view.fields.includes('decision')) rows.push(['output', output, output]);
+  if (cells.some((cell) => cell.coins.length)) rows.push(['coins', (process) => coins(cells[process].coins, process), () => framed('false')]);
   return panel('state', view.at === 0 ? 'Initial state' : `State after round ${view.offset + view.at}`,
     byProcess(view.n, rows),
     action('Edit this state', () => edit('detach', { then: 0 }),

@@ -6,7 +6,7 @@ export const state = {
   at: 0, // the selected step, which outlasts code that gives no view
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
-  refused: new Map(), // by the key of a field: the text that was typed, its branch, and why it is no value
+  refused: new Map(), // by the key of a field: the text that was typed, its request, and why it is no value
   wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: '', awaited: null, searched: '', // choices in the page
 };
 
@@ -45,9 +45,21 @@ function inTurn(work) {
   return queue;
 }
 
+/** Whether the field that made this request still exists, in whichever branch and step. */
+function hasField({ branch, edit, at = 0, process = 0, from = 0, to = 0, field = -1, name }) {
+  const { view } = state;
+  if (branch !== state.branch || !view) return state.branches.some(({ id }) => id === branch);
+  return at <= view.rounds && Math.max(process, from, to) < view.n && field < view.fields.length
+    && edit !== (view.start ? 'input' : 'field')
+    && (name === undefined || view.parameters.some((parameter) => parameter.name === name));
+}
+
 async function show(route, fields) {
   const answer = await post(route, fields);
+  const compared = state.against > 0;
   Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
+  if (compared !== state.against > 0) state.wide = !compared;
+  state.refused = new Map([...state.refused].filter(([, { fields }]) => hasField(fields)));
   state.at = state.view?.at ?? Number(fields.at);
   history.replaceState(null, '', `#branch=${state.branch}&at=${state.at}${state.against ? `&against=${state.against}` : ''}`);
   explainSoon();
@@ -68,7 +80,7 @@ export const move = (steps) => inTurn(() => show('view', { ...place(), at: Math.
 export const enter = (key, text, fields) => inTurn(async (where) => {
   await show(fields.edit ? 'edit' : 'view', { ...where, ...fields }).then(
     () => state.refused.delete(key),
-    (error) => state.refused.set(key, { text, branch: fields.branch, why: error.message }));
+    (error) => state.refused.set(key, { text, fields, why: error.message }));
 });
 
 export function discard(key) {

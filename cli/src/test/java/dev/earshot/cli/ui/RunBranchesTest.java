@@ -25,15 +25,16 @@ class RunBranchesTest {
         branch.edit(draft(2));
         branch.edit(draft(2));
 
-        branch.move(-1);
+        branches.undo(1);
         assertThat(branch.draft()).isEqualTo(draft(1));
-        branch.move(1);
+        branches.redo(1);
         assertThat(branch.draft()).isEqualTo(draft(2));
-        branch.move(-2);
+        branches.undo(1);
+        branches.undo(1);
         branch.edit(draft(3));
-        branch.move(1);
+        branches.redo(1);
         assertThat(branch.draft()).isEqualTo(draft(3));
-        branch.move(-1);
+        branches.undo(1);
         assertThat(branch.draft()).isEqualTo(draft(0));
     }
 
@@ -42,7 +43,7 @@ class RunBranchesTest {
         Branch branch = branches.add("a", draft(0));
         IntStream.rangeClosed(1, 600).forEach(i -> branch.edit(draft(i)));
 
-        branch.move(-1000);
+        IntStream.range(0, 1000).forEach(i -> branches.undo(1));
 
         assertThat(branch.draft()).isEqualTo(draft(100));
     }
@@ -78,7 +79,7 @@ class RunBranchesTest {
 
         assertThat(branches.has(newer.id)).isTrue();
         assertThat(branches.closedJson()).hasSize(1);
-        branches.reopen(older.id).move(-1);
+        branches.undo(branches.reopen(older.id).id);
         assertThat(branches.get(older.id).draft()).isEqualTo(draft(0));
         assertThat(branches.closedJson()).isEmpty();
     }
@@ -92,5 +93,36 @@ class RunBranchesTest {
         assertThat(branches.reopen(2).draft()).isEqualTo(draft(1));
         assertThatThrownBy(() -> branches.reopen(3)).hasMessage("50 branches are open, which is the limit; close one");
         assertThat(branches.closed(3)).isPresent();
+    }
+
+    @Test
+    void undo_takes_back_edits_and_closings_in_their_order() {
+        Branch older = branches.add("a", draft(0));
+        Branch newer = branches.add("b", draft(0));
+        newer.edit(draft(1));
+        branches.close(older.id);
+        newer.edit(draft(2));
+
+        assertThat(branches.undo(newer.id)).isEmpty();
+        assertThat(branches.undo(newer.id)).contains(older);
+        assertThat(newer.draft()).isEqualTo(draft(1));
+        assertThat(branches.undo(newer.id)).isEmpty();
+        assertThat(newer.draft()).isEqualTo(draft(0));
+    }
+
+    @Test
+    void redo_closes_a_branch_again_unless_it_was_edited() {
+        Branch only = branches.add("a", draft(0));
+        branches.close(only.id);
+        branches.undo(0);
+
+        branches.redo(only.id);
+        assertThat(branches.has(only.id)).isFalse();
+
+        branches.undo(0);
+        only.edit(draft(1));
+        branches.undo(only.id);
+        branches.redo(only.id);
+        assertThat(branches.get(only.id).draft()).isEqualTo(draft(1));
     }
 }

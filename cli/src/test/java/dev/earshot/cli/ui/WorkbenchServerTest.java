@@ -76,7 +76,7 @@ class WorkbenchServerTest {
     @Test
     void the_page_and_its_library_come_from_the_class_path_under_a_strict_policy() throws IOException {
         assertThat(server.address()).matches("http://127\\.0\\.0\\.1:[0-9]+/[0-9a-f]{32}/");
-        for (String name : List.of("", "page.js", "page.css", "preact.js", "diagram.css")) {
+        for (String name : List.of("", "page.js", "page.css", "preact.js", "blocks.css", "diagram.css")) {
             assertThat(get(name))
                     .as(name)
                     .startsWith("HTTP/1.1 200")

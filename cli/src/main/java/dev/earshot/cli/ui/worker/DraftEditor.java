@@ -38,6 +38,7 @@ final class DraftEditor {
         INPUT,
         SIZE,
         PARAMETER,
+        FIT,
         COORDINATOR,
         COIN,
         DETACH,
@@ -52,6 +53,7 @@ final class DraftEditor {
 
     private final RequestForm form;
     private final int n;
+    private String note = "";
 
     DraftEditor(LoadedDraft loaded, RequestForm form) {
         this.loaded = loaded.unobserved();
@@ -76,12 +78,18 @@ final class DraftEditor {
                 draft.withSetup(draft.parameters(), with(draft.inputs(), process("process"), form.text("value")));
             case SIZE -> resize(form.number("n", 1, ScheduleDraft.PROCESSES));
             case PARAMETER -> parameter(form.text("name"), form.text("value"));
+            case FIT -> fit();
             case COORDINATOR -> coordinator(form.number("number", 0, 100 * ScheduleDraft.ROUNDS), process("process"));
             case COIN -> coins(draft.offset() + step(0) - 1, process("process"), form.text("value"));
             case DETACH -> detach(loaded.after(step(0)));
             case FIELD -> field(start(), process("process"));
             case ALIVE -> alive(start(), process("process"));
         };
+    }
+
+    /** What the edit has changed besides what it was asked to; empty if nothing. */
+    String note() {
+        return note;
     }
 
     private int step(int least) {
@@ -100,13 +108,19 @@ final class DraftEditor {
     private ScheduleDraft preset(Kind kind, int number, String predicate) {
         Preset preset = new Preset(kind, step(1) - 1, number, predicate);
         int count = form.has("onward") ? draft.rounds().size() - preset.from() : 1;
+        OnwardPresets cuts = draft.onward().cuts();
         ScheduleDraft changed = switch (kind) {
             case ALL -> replaced(Collections.nCopies(count, Round.of(n, preset::lets)));
             case CUT -> changed(count, round -> round.within(n, preset::lets));
-            case SPLIT ->
-                changed(count, round -> new Round(Round.of(n, preset::lets).matrix(), round.lies()));
+            case SPLIT -> {
+                String sides = Round.of(n, preset::lets).matrix();
+                yield replaced(IntStream.range(preset.from(), preset.from() + count)
+                        .mapToObj(i -> cuts.limit(
+                                i, new Round(sides, draft.rounds().get(i).lies()), n))
+                        .toList());
+            }
             case RANDOM ->
-                replaced(RandomRounds.draw(loaded.after(preset.from()), count, predicate, number, round -> round));
+                replaced(RandomRounds.draw(loaded.after(preset.from()), preset.from(), count, predicate, number, cuts));
         };
         return form.has("onward") ? changed.withOnward(draft.onward().and(preset)) : changed;
     }
@@ -152,14 +166,12 @@ final class DraftEditor {
     private ScheduleDraft add(int count) {
         int end = draft.rounds().size();
         ScheduleDraft.requireWithinLimits(n, end + count);
-        UnaryOperator<Round> limited =
-                round -> round.within(n, (p, q) -> draft.onward().let(end, p, q));
+        OnwardPresets presets = draft.onward();
         List<Round> rounds = new ArrayList<>(draft.rounds());
-        rounds.addAll(draft.onward()
-                .random(end)
-                .map(it ->
-                        RandomRounds.draw(loaded.after(end), count, it.predicate(), (long) it.number() + end, limited))
-                .orElseGet(() -> Collections.nCopies(count, limited.apply(Round.of(n, (p, q) -> true)))));
+        rounds.addAll(presets.random(end)
+                .map(it -> RandomRounds.draw(
+                        loaded.after(end), end, count, it.predicate(), (long) it.number() + end, presets))
+                .orElseGet(() -> Collections.nCopies(count, presets.limit(end, Round.of(n, (p, q) -> true), n))));
         return draft.withRounds(rounds);
     }
 
@@ -183,15 +195,12 @@ final class DraftEditor {
                         .within(rounds.size()));
     }
 
-    /** New processes hear and are heard as far as the presets let them. The parameters stay if the new group allows them. */
+    /** New processes hear and are heard as far as the presets let them. The parameters stay, even if they break a constraint. */
     private ScheduleDraft resize(int size) {
         if (draft.start() != null) {
             throw new InputException("n is fixed in a run that begins in an edited state; open a new run");
         }
         Protocol<?> protocol = loaded.protocol();
-        if (protocol.brokenConstraint(size).isPresent()) {
-            protocol = Protocols.make(protocol.type(), new ParameterOption().orSmallest(protocol.type(), size), size);
-        }
         List<Object> inputs = new ArrayList<>(protocol.someInputs(size));
         List<Object> kept = new ArrayList<>(inputs);
         Collections.copy(kept, loaded.setup().inputs().subList(0, Math.min(n, size)));
@@ -199,7 +208,7 @@ final class DraftEditor {
             protocol.requireGiven(kept);
             inputs = kept;
         } catch (IllegalArgumentException e) {
-            // the old inputs do not suit the new group, so all are made up
+            note = "the inputs do not suit n = " + size + ", so all were replaced";
         }
         ScheduleDraft.requireWithinLimits(size, draft.rounds().size());
         return new ScheduleDraft(
@@ -235,6 +244,13 @@ final class DraftEditor {
         Map<String, Integer> values = new HashMap<>(draft.parameters());
         values.put(name, RequestForm.EMPTY.with(name, text).number(name, -Limits.PARAMETER, Limits.PARAMETER));
         return draft.withSetup(values, draft.inputs());
+    }
+
+    /** The parameters that a new run of this size has. */
+    private ScheduleDraft fit() {
+        Class<?> type = loaded.protocol().type();
+        Protocol<?> fitted = Protocols.make(type, new ParameterOption().orSmallest(type, n), n);
+        return draft.withSetup(fitted.parameters(), draft.inputs());
     }
 
     private ScheduleDraft coordinator(int number, int process) {

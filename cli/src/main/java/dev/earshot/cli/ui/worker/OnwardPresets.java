@@ -14,12 +14,20 @@ import java.util.function.IntUnaryOperator;
 public record OnwardPresets(List<Preset> presets) implements Serializable {
     static final OnwardPresets NONE = new OnwardPresets(List.of());
 
-    /** A cut adds to the presets before it. Each other kind replaces them. */
+    /** A cut lasts until {@code ALL} ends all presets. A split and random rounds replace each other. */
     public enum Kind {
         ALL,
         CUT,
         SPLIT,
-        RANDOM
+        RANDOM;
+
+        private boolean ends(Kind earlier) {
+            return this == ALL || (shapesNetwork() && earlier.shapesNetwork());
+        }
+
+        private boolean shapesNetwork() {
+            return this == SPLIT || this == RANDOM;
+        }
     }
 
     /**
@@ -55,7 +63,7 @@ public record OnwardPresets(List<Preset> presets) implements Serializable {
 
     OnwardPresets and(Preset next) {
         List<Preset> all = new ArrayList<>(presets);
-        all.removeIf(it -> it.equals(next) || (next.kind() != Kind.CUT && it.from() >= next.from()));
+        all.removeIf(it -> it.equals(next) || (next.kind().ends(it.kind()) && it.from() >= next.from()));
         if (next.kind() != Kind.ALL || !all.isEmpty()) {
             all.add(next);
         }
@@ -86,6 +94,18 @@ public record OnwardPresets(List<Preset> presets) implements Serializable {
                 .toList());
     }
 
+    /** Only the cuts, and what ends them. */
+    OnwardPresets cuts() {
+        return new OnwardPresets(
+                presets.stream().filter(it -> !it.kind().shapesNetwork()).toList());
+    }
+
+    /** The round with this index, without the messages that they do not let through. */
+    ScheduleDraft.Round limit(int index, ScheduleDraft.Round round, int n) {
+        List<Preset> inForce = in(index);
+        return round.within(n, (p, q) -> inForce.stream().allMatch(it -> it.lets(p, q)));
+    }
+
     /** Whether they let the receiver hear of the sender in the round with this index. */
     boolean let(int round, int receiver, int sender) {
         return in(round).stream().allMatch(it -> it.lets(receiver, sender));
@@ -114,9 +134,7 @@ public record OnwardPresets(List<Preset> presets) implements Serializable {
         List<Preset> inForce = new ArrayList<>();
         for (Preset preset : presets) {
             if (preset.from() <= round) {
-                if (preset.kind() != Kind.CUT) {
-                    inForce.clear();
-                }
+                inForce.removeIf(earlier -> preset.kind().ends(earlier.kind()));
                 inForce.add(preset);
             }
         }

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.UnaryOperator;
 
 /** Draws rounds that satisfy a named predicate and, if some tries suffice, the algorithm's assumptions too. */
 final class RandomRounds {
@@ -47,15 +46,16 @@ final class RandomRounds {
     /**
      * The next rounds of the run, which moves on with them.
      *
-     * @param change is applied to each round that is drawn
+     * @param first the index of the first of them in its draft
+     * @param presets take messages from each round that is drawn
      */
     static <P extends RoundProcess<?, ?>> List<ScheduleDraft.Round> draw(
-            Lockstep<P> run, int count, String predicate, long seed, UnaryOperator<ScheduleDraft.Round> change) {
+            Lockstep<P> run, int first, int count, String predicate, long seed, OnwardPresets presets) {
         SplittableRandom random = new SplittableRandom(seed);
         List<ScheduleDraft.Round> rounds = new ArrayList<>();
         while (true) {
             HeardOfSets sets = next(run, predicate, random);
-            ScheduleDraft.Round round = change.apply(ScheduleDraft.Round.of(sets));
+            ScheduleDraft.Round round = presets.limit(first + rounds.size(), ScheduleDraft.Round.of(sets), run.n());
             rounds.add(round);
             if (rounds.size() == count) {
                 return rounds;

@@ -32,6 +32,12 @@ final class RunExporter {
     static JsonBuilder of(LoadedDraft loaded, RequestForm form) {
         Protocol<?> protocol = loaded.protocol();
         Format format = form.choice("format", Format.class);
+        if (format == Format.ITF || format == Format.JUNIT) {
+            protocol.brokenConstraint(loaded.draft().n()).ifPresent(broken -> {
+                throw new InputException("this run cannot be saved for replay, since " + protocol.name() + " requires "
+                        + broken + "; change n or the parameters, or save it as SVG or HTML");
+            });
+        }
         if (form.has("faulty")) {
             if (format != Format.ITF) {
                 throw new InputException("this run cannot be executed to its end; save it as ITF, or end it earlier");

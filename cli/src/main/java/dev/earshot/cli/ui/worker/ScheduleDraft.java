@@ -140,7 +140,7 @@ public record ScheduleDraft(
     }
 
     /** The number of rounds done when the run begins. */
-    int offset() {
+    public int offset() {
         return start == null ? 0 : start.round();
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.ui.worker.WorkerChannel.Done;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
@@ -11,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Asks the explorer for a run from a step of the draft. */
+/** Asks the explorer for a run from a step of the draft, in which the processes that are cut off stay so. */
 final class SearchTask {
+    private static final String OTHERS_DECIDE = "(all others decide)";
+
     private enum Aim {
         BREAK,
         REACH,
@@ -41,18 +44,35 @@ final class SearchTask {
     }
 
     static Done find(LoadedDraft loaded, RequestForm form) {
+        return find(loaded.protocol(), loaded, form);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Done find(
+            Protocol<P> protocol, LoadedDraft loaded, RequestForm form) {
+        int at = form.number("at", 0, loaded.draft().rounds().size());
+        LastingCuts<P> cuts = LastingCuts.of(loaded.draft(), at);
         Goal goal = switch (form.choice("aim", Aim.class)) {
             case BREAK -> new Goal.Break(form.text("claim"));
             case REACH -> new Goal.Reach(form.text("claim"));
-            case DECIDE -> new Goal.AllDecide();
+            case DECIDE -> cuts.cutsNobody() ? new Goal.AllDecide() : new Goal.Reach(OTHERS_DECIDE);
         };
-        int at = form.number("at", 0, loaded.draft().rounds().size());
-        Continuation answer = Continuations.find(loaded.protocol(), loaded.schedule(at), goal);
-        List<ScheduleDraft> runs = answer instanceof Continuation.Found found
-                ? List.of(LoadedDraft.draft(loaded.protocol(), found.trace().schedule()))
-                : List.of();
+        Protocol<P> searched = cuts.cutsNobody()
+                ? protocol
+                : protocol.withClaims(spec -> {
+                    spec.include(protocol.spec(), any -> true);
+                    spec.assume(cuts);
+                    spec.reachable(OTHERS_DECIDE, cuts.othersDecide());
+                });
+        Continuation answer = Continuations.find(searched, loaded.schedule(at), goal);
+        OnwardPresets presets = loaded.draft().onward().cuts();
+        List<ScheduleDraft> runs = new ArrayList<>();
+        if (answer instanceof Continuation.Found found) {
+            ScheduleDraft run = LoadedDraft.draft(protocol, found.trace().schedule());
+            runs.add(run.withOnward(presets.within(run.rounds().size())));
+        }
+        String condition = cuts.cutsNobody() ? "" : "while the processes that are cut off stay so, ";
         return new Done(
-                JsonBuilder.of("text", answer.text())
+                JsonBuilder.of("text", condition + answer.text())
                         .and("label", form.text("label"))
                         .and("found", !runs.isEmpty())
                         .toString(),

@@ -62,6 +62,7 @@ final class StepView {
         JsonBuilder json = JsonBuilder.of("name", protocol.name())
                 .and("n", draft.n())
                 .and("parameters", parameters)
+                .and("constraint", protocol.brokenConstraint(draft.n()).orElse(null))
                 .and("inputs", draft.inputs())
                 .and("rounds", draft.rounds().size())
                 .and("offset", draft.offset())

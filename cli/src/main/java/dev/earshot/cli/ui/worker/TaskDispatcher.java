@@ -41,7 +41,7 @@ final class TaskDispatcher {
             case PROTOCOLS -> done(DraftFactory.protocols(classes()));
             case CREATE -> new Done("", List.of(DraftFactory.create(classes(), form)));
             case READ -> DraftFactory.read(console, classes(), form);
-            case EDIT -> new Done("", List.of(edited(call.drafts().get(0), form)));
+            case EDIT -> edited(call.drafts().get(0), form);
             case VIEW -> done(view(call));
             case EXPLAIN -> done(conjuncts.of(loaded(call, 0), form));
             case EXPORT -> done(RunExporter.of(loaded(call, 0), form));
@@ -54,10 +54,11 @@ final class TaskDispatcher {
         return new Done(json.toString(), List.of());
     }
 
-    private ScheduleDraft edited(ScheduleDraft draft, RequestForm form) {
-        ScheduleDraft edited = new DraftEditor(loaded(draft), form).apply();
+    private Done edited(ScheduleDraft draft, RequestForm form) {
+        DraftEditor editor = new DraftEditor(loaded(draft), form);
         // refuses texts that are no values
-        return loaded(edited).draft();
+        ScheduleDraft edited = loaded(editor.apply()).draft();
+        return new Done(editor.note(), List.of(edited));
     }
 
     /** The field {@code sound} is the last step that is to be executed; if it is -1, not even {@code init} is. */

@@ -18,6 +18,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.store.LemmaDirectory;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.Diagnosis;
 import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
@@ -155,6 +156,7 @@ final class VerifyTask {
                                                 .map(it -> it.name() + ": " + it.condition())
                                                 .toList())
                                 .and("remarks", derived.remarks())
+                                .and("imports", DerivedRounds.imports())
                                 .and("java", derived.java())));
     }
 

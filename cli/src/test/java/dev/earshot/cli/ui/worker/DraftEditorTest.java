@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an edit leaves as it is. */
 class DraftEditorTest {
@@ -102,6 +103,22 @@ class DraftEditorTest {
     }
 
     @Test
+    void another_n_says_if_it_replaces_the_inputs() {
+        Protocol<RunExporterTest.Counter> protocol = Protocol.of(
+                RunExporterTest.Counter::new, spec -> spec.given("distinct", g -> g.distinct(p -> p.count) == g.n()));
+        Schedule kept =
+                new Schedule(protocol.type().getName(), Map.of(), List.of(2, 7), List.of(), List.of(), List.of());
+        LoadedDraft loaded = new LoadedDraft(protocol, LoadedDraft.draft(protocol, kept), step -> {});
+        DraftEditor smaller = new DraftEditor(loaded, RequestForm.parse("edit=size&n=1"));
+        DraftEditor larger = new DraftEditor(loaded, RequestForm.parse("edit=size&n=3"));
+
+        assertThat(smaller.apply().inputs()).containsExactly("2");
+        assertThat(smaller.note()).isEmpty();
+        assertThat(larger.apply().inputs()).containsExactly("0", "1", "2");
+        assertThat(larger.note()).isEqualTo("the inputs do not suit n = 3, so all were replaced");
+    }
+
+    @Test
     void a_kept_run_keeps_generic_values_that_are_no_integers() {
         Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
         for (List<Object> inputs : List.<List<Object>>of(List.of("1", "-"), List.of(true, false))) {
@@ -124,7 +141,9 @@ class DraftEditorTest {
             cut&at=2&process=2                                               | 111111111
             split&at=2&process=1&onward=1                                    | 100011011
             cut&at=2&process=2&onward=1 cut&at=3&process=0&onward=1          | 100010001
-            cut&at=2&process=2&onward=1 split&at=1&process=1&onward=1        | 100011011
+            cut&at=2&process=2&onward=1 split&at=1&process=1&onward=1        | 100010001
+            split&at=1&process=2&onward=1 split&at=2&process=1&onward=1      | 100011011
+            cut&at=1&process=2&onward=1 all&at=3&onward=1 split&at=2&process=1&onward=1 | 100011011
             cut&at=2&process=2&onward=1 all&at=3&onward=1                    | 111111111
             cut&at=2&process=2&onward=1 all&at=3&onward=1 end&at=2           | 110110001
             cut&at=2&process=2&onward=1 hear&at=3&from=0&to=1 add&count=10   | 110110001
@@ -140,6 +159,29 @@ class DraftEditorTest {
         ScheduleDraft draft = edited("protocol=OneThirdRule", ("add&count=2 " + edits + " add&count=1").split(" "));
 
         assertThat(draft.rounds().get(draft.rounds().size() - 1).matrix()).isEqualTo(added);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "split&at=1&process=4&onward=1",
+                "split&at=3&process=4",
+                "random&at=1&seed=1&predicate=complete&onward=1",
+                "random&at=3&seed=1&predicate=complete"
+            })
+    void a_crash_outlasts_other_presets_and_begins_no_earlier(String preset) {
+        ScheduleDraft draft = edited(
+                "protocol=OneThirdRule&n=5",
+                "add&count=2",
+                "cut&at=2&process=0&onward=1",
+                "cut&at=3&process=1&onward=1",
+                preset,
+                "add&count=1");
+
+        assertThat(draft.rounds())
+                .extracting(round -> round.matrix().substring(10, 13))
+                .as("which of p0, p1 and p2 are heard by p2")
+                .containsExactly("111", "011", "001", "001");
     }
 
     @Test

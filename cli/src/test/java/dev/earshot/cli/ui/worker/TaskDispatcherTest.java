@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a worker answers, without its process. */
 class TaskDispatcherTest {
@@ -166,16 +168,35 @@ class TaskDispatcherTest {
     }
 
     @Test
-    void another_n_keeps_inputs_and_rounds_and_finds_parameters() {
+    void another_n_keeps_inputs_rounds_and_parameters_until_these_are_fitted() throws IOException {
         create("protocol=FloodMin&n=3&parameters=f%3D2");
         edit("input&process=0&value=7", "hear&at=1&from=1&to=0", "size&n=2");
 
         assertThat(draft.inputs()).containsExactly("7", "1");
+        assertThat(draft.parameters()).containsEntry("f", 2);
+        assertThat(view(0).get("constraint").asText()).contains("f < n");
+        edit("fit");
         assertThat(draft.parameters().get("f")).isLessThan(2);
+        assertThat(view(0).hasNonNull("constraint")).isFalse();
         assertThat(matrices()).containsExactly("1011");
         edit("size&n=3", "parameter&name=f&value=2");
         assertThat(matrices()).containsExactly("101111111");
         assertThat(draft.parameters()).containsEntry("f", 2);
+    }
+
+    @Test
+    void a_run_that_breaks_a_constraint_is_saved_only_as_a_picture() {
+        create("protocol=Ate&n=7");
+        edit("parameter&name=T&value=5", "parameter&name=E&value=5", "size&n=5");
+
+        assertThat(draft.parameters()).containsEntry("T", 5).containsEntry("E", 5);
+        for (String format : List.of("itf", "junit")) {
+            assertThatThrownBy(() -> call(Task.EXPORT, RequestForm.parse("format=" + format), draft))
+                    .hasMessageStartingWith("this run cannot be saved for replay, since Ate requires ")
+                    .hasMessageEndingWith("; change n or the parameters, or save it as SVG or HTML");
+        }
+        assertThat(call(Task.EXPORT, RequestForm.parse("format=svg"), draft).text())
+                .contains("<svg");
     }
 
     @Test
@@ -285,7 +306,7 @@ class TaskDispatcherTest {
     @Tag("slow")
     void a_search_goes_on_from_the_chosen_round() throws IOException {
         create("protocol=OneThirdRule");
-        edit("add&count=4", "cut&at=1&process=0&onward=1");
+        edit("add&count=4", "cut&at=1&process=0", "cut&at=2&process=0");
 
         Done decided = call(Task.SEARCH, RequestForm.parse("at=2&aim=decide&label=all"), draft);
         Done broken = call(Task.SEARCH, RequestForm.parse("at=2&aim=break&claim=agreement&label=none"), draft);
@@ -295,6 +316,36 @@ class TaskDispatcherTest {
         draft = decided.drafts().get(0);
         assertThat(draft.rounds()).hasSize(4);
         assertThat(view(4).get("state").findValuesAsText("output")).hasSize(3);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"4, 0, 1, 1", "4, 3, 1, 1", "4, 1, 1, 0", "4, 2, 2, 0", "10, 9, 1, 1"})
+    void a_search_leaves_a_crashed_process_cut_off_and_lets_the_others_decide(int n, int crashed, int since, int at)
+            throws IOException {
+        create("protocol=OneThirdRule&n=" + n);
+        edit("add&count=2", "cut&onward=1&at=" + since + "&process=" + crashed);
+
+        draft = call(Task.SEARCH, RequestForm.parse("aim=decide&label=all&at=" + at), draft)
+                .drafts()
+                .get(0);
+
+        JsonNode end = view(draft.rounds().size());
+        assertThat(end.get("state").findValuesAsText("output")).hasSize(n - 1);
+        assertThat(end.at("/processes/" + crashed + "/crashed").asInt()).isBetween(1, since);
+        assertThat(end.get("onward")).hasToString("[\"p" + crashed + " is cut off\"]");
+    }
+
+    @Tag("slow")
+    @Test
+    void a_search_finds_no_decision_after_too_many_crashes() {
+        create("protocol=OneThirdRule&n=4");
+        edit("cut&at=1&process=0&onward=1", "cut&at=1&process=3&onward=1");
+
+        Done answer = call(Task.SEARCH, RequestForm.parse("at=1&aim=decide&label=all"), draft);
+
+        assertThat(answer.drafts()).isEmpty();
+        assertThat(answer.text()).contains("while the processes that are cut off stay so, no such run exists");
     }
 
     @Test
