@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.earshot.specs.itf.FrozenTraces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +146,8 @@ class FrozenShardsTest {
     }
 
     private static JsonNode states(Path trace) throws IOException {
-        return new ObjectMapper().readTree(trace.toFile()).required("states");
+        String text = FrozenTraces.inLatestVersion(Files.readString(trace));
+        return new ObjectMapper().readTree(text).required("states");
     }
 
     @Tag("slow")
