@@ -142,6 +142,13 @@ public record FoldDomain(List<Var> variables, Term member, List<Term> identity, 
         return earlier.domain.where(precedes(earlier.values, Map.of())).count();
     }
 
+    /** Whether an element meets the first condition before any meets the second, in an ordered domain. None may meet both. */
+    public Term comesFirst(Term condition, Term other) {
+        Reparametrised earlier = another();
+        Term isFirst = earlier.domain.where(precedes(earlier.values, Map.of())).forAll(Terms.not(earlier.of(other)));
+        return where(Terms.and(condition, isFirst)).exists();
+    }
+
     public static Term position(Term process) {
         return Terms.apply(Function.POSITION, process);
     }

@@ -240,16 +240,19 @@ final class LoopFold {
                 .flatMap(value -> Substitutions.terms(value).stream())
                 .anyMatch(domain::varies);
         Term isLeft = picks.simplified(forms.atEnd(Terms.apply(flag)), picksElement);
-        Map<FlowNode, Loop.Way> exits = exits(step, forms, leaves, isLeft);
+        Optional<RowExit> byRows = RowExit.of(domain, step.exits(), forms::isOpen);
+        Map<FlowNode, Loop.Way> exits = exits(step, forms, leaves, isLeft, byRows);
         if (!exits.isEmpty() || !accumulators.isEmpty()) {
             collectObligations(forms, exits.isEmpty(), after);
         }
         requireClosed(forms);
-        return new Loop.Outcome(Optional.of(new Loop.Way(Terms.not(isLeft), after)), exits);
+        Term isEnded = byRows.map(it -> it.unlessTaken(Terms.not(isLeft))).orElse(Terms.not(isLeft));
+        return new Loop.Outcome(Optional.of(new Loop.Way(isEnded, after)), exits);
     }
 
     /** The loop is left at the first element that leaves it in the state that the earlier ones have built. */
-    private Map<FlowNode, Loop.Way> exits(Loop.Outcome step, ClosedForms forms, Term leaves, Term isLeft) {
+    private Map<FlowNode, Loop.Way> exits(
+            Loop.Outcome step, ClosedForms forms, Term leaves, Term isLeft, Optional<RowExit> byRows) {
         UnaryOperator<Term> atExit = term -> {
             Term own = domain.isOrdered() ? forms.before(term) : forms.atSomePoint(term);
             return domain.varies(own)
@@ -260,12 +263,14 @@ final class LoopFold {
         Map<FlowNode, Loop.Way> exits = new LinkedHashMap<>();
         Term rest = isLeft;
         for (Map.Entry<FlowNode, Loop.Way> exit : step.exits().entrySet()) {
-            Term isTaken = exits.size() == step.exits().size() - 1
+            Term isTaken = byRows.isPresent() || exits.size() == step.exits().size() - 1
                     ? Literal.TRUE
                     : atExit.apply(exit.getValue().condition());
             Map<Object, Val> state = new LinkedHashMap<>(exit.getValue().state());
             state.replaceAll((key, value) -> value.equals(initial(key)) ? value : atExit(key, value, atExit));
-            exits.put(exit.getKey(), new Loop.Way(Terms.and(rest, isTaken), state));
+            Term condition =
+                    byRows.map(it -> it.condition(exit.getKey(), isLeft)).orElse(Terms.and(rest, isTaken));
+            exits.put(exit.getKey(), new Loop.Way(condition, state));
             rest = Terms.and(rest, Terms.not(isTaken));
         }
         return exits;

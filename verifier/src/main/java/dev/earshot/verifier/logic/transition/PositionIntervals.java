@@ -36,6 +36,9 @@ final class PositionIntervals {
         if (term.sort() != Sort.BOOL) {
             return term;
         }
+        if (term.is(Operator.EQ) && term.argument(0).sort() instanceof Sort.Enumeration && isOfPosition(term)) {
+            return subject(term).map(it -> simplest(term, it)).orElseGet(() -> withoutNames(term));
+        }
         if (!term.is(Operator.AND) && !term.is(Operator.OR)) {
             return subject(term).map(it -> simplest(term, it)).orElse(term);
         }
@@ -54,6 +57,30 @@ final class PositionIntervals {
             }
         });
         return parts.equals(term.arguments()) ? term : Terms.rebuild(term.symbol(), parts);
+    }
+
+    private static boolean isOfPosition(Term term) {
+        return Rewriting.functions(term).contains(Function.POSITION)
+                && Set.of(Function.POSITION, Function.N).containsAll(Rewriting.functions(term));
+    }
+
+    /** Writes "the site of q is EAST" as the tests of the position by which the code assigns that name. */
+    private static Term withoutNames(Term test) {
+        if (test instanceof Apply equation && equation.is(Operator.EQ)) {
+            for (int side = 0; side < 2; side++) {
+                Term other = equation.argument(1 - side);
+                if (equation.argument(side) instanceof Apply choice
+                        && choice.is(Operator.ITE)
+                        && other instanceof Apply name
+                        && name.is(Shape.Kind.CONSTANT)) {
+                    return Terms.ite(
+                            choice.argument(0),
+                            withoutNames(Terms.eq(choice.argument(1), other)),
+                            withoutNames(Terms.eq(choice.argument(2), other)));
+                }
+            }
+        }
+        return test;
     }
 
     /** The one position that the term compares with constants; empty if it depends on anything else. */

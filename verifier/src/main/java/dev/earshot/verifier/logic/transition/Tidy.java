@@ -1,12 +1,15 @@
 package dev.earshot.verifier.logic.transition;
 
 import dev.earshot.verifier.logic.formula.Apply;
+import dev.earshot.verifier.logic.formula.Bind;
+import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -46,6 +49,9 @@ final class Tidy {
         if (apply.is(Operator.NOT) && apply.argument(0) instanceof Apply inner && inner.is(Operator.OR)) {
             return Terms.and(inner.arguments().stream().map(Tidy::negated).toList());
         }
+        if (apply.is(Operator.AND)) {
+            return withoutAbsorbed(apply);
+        }
         if (!apply.is(Operator.ITE)) {
             return term;
         }
@@ -60,6 +66,26 @@ final class Tidy {
             merged = merged(Terms.not(condition), otherwise, then);
         }
         return merged != null ? merged : term;
+    }
+
+    /** {@code (a || b) && a} is {@code a}. A loop over rows leaves that around its quantifier, and b would have laws of its own. */
+    private static Term withoutAbsorbed(Apply conjunction) {
+        List<Term> ofRows = conjunction.arguments().stream()
+                .filter(it -> it instanceof Bind && Rewriting.functions(it).contains(Function.POSITION))
+                .toList();
+        List<Term> kept = conjunction.arguments().stream()
+                .filter(it -> ofRows.contains(it) || Collections.disjoint(alternatives(it), ofRows))
+                .toList();
+        return kept.size() == conjunction.arity() ? conjunction : Terms.and(kept);
+    }
+
+    /** The operands of a disjunction, which may be written as a negated conjunction. */
+    private static List<Term> alternatives(Term formula) {
+        return formula instanceof Apply not && not.is(Operator.NOT)
+                ? not.argument(0).operands(Operator.AND).stream()
+                        .map(Terms::not)
+                        .toList()
+                : formula.operands(Operator.OR);
     }
 
     /** Whether it is a disjunction with a negation: it says under which conjunction the other branch is taken. */
