@@ -35,6 +35,9 @@ public record DisjointQuorums(int n, Map<String, Integer> parameters, Quorum one
     /** How many orders and values are tried for each n. */
     private static final int TRIES = 5;
 
+    /** The work for one group. A test with three nested quantifiers, as that of a wall, reaches it at about 30 processes. */
+    private static final long UNITS = 1_000_000;
+
     /** A set that passes a guard of this round. */
     public record Quorum(PidSet members, String round) {}
 
@@ -66,7 +69,7 @@ public record DisjointQuorums(int n, Map<String, Integer> parameters, Quorum one
 
     private static Optional<DisjointQuorums> between(
             QuorumGuard one, QuorumGuard other, MinimalQuorums search, RoundSystem system) {
-        Optional<MinimalQuorums.Disjoint> disjoint = search.disjoint(one.system(), other.system())
+        Optional<MinimalQuorums.Disjoint> disjoint = search.disjoint(one.system(), other.system(), UNITS)
                 .filter(it -> !asksForAnyMessage(one, it.one()) && !asksForAnyMessage(other, it.other()));
         return disjoint.map(found -> {
             Map<String, Integer> values = new LinkedHashMap<>();

@@ -7,7 +7,6 @@ import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.structure.Evaluator;
 import dev.earshot.verifier.logic.formula.structure.Structure;
-import dev.earshot.verifier.logic.formula.structure.Value;
 import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,20 +31,12 @@ public final class QuorumTable {
                 .map(it -> group.weighed(Thresholds.reachedBy(it, R, Terms.apply(QuorumSystem.MEMBER, R))))
                 .toList();
         for (int set = 0; set < 1 << n; set++) {
-            Structure members = withMembers(state, set);
+            Structure members = QuorumSystem.withMembers(state, set);
             for (int i = 0; i < tests.size(); i++) {
                 reached[(i << n) | set] = Evaluator.holds(tests.get(i), members);
             }
         }
         this.hash = Arrays.hashCode(reached);
-    }
-
-    private static Structure withMembers(Structure state, int set) {
-        return state.toBuilder()
-                .computed(
-                        QuorumSystem.MEMBER,
-                        at -> new Value.Truth(((set >> ((Value.Process) at.get(0)).index()) & 1) != 0))
-                .build();
     }
 
     /** A key that is equal for states with the same table. */

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,6 +54,7 @@ public final class MinimalQuorums {
 
     private final List<Structure> groups = new ArrayList<>();
     private final Map<Try, Optional<BitSet>> shrunk = new HashMap<>();
+    private final EvaluationMeter meter = new EvaluationMeter();
 
     /**
      * @param constraints a formula of n and the parameters
@@ -81,8 +81,8 @@ public final class MinimalQuorums {
     }
 
     /** Most parameters are sizes or positions. Others are near a constant of the constraints. */
-    private static Structure drawn(int n, List<Function> parameters, List<Long> constants, Random random) {
-        Structure.Builder group = Structure.of(n).metered(new EvaluationMeter()).integers(-1, n + 1L);
+    private Structure drawn(int n, List<Function> parameters, List<Long> constants, Random random) {
+        Structure.Builder group = Structure.of(n).metered(meter).integers(-1, n + 1L);
         for (Function parameter : parameters) {
             long value = random.nextInt(MORE) > 0
                     ? random.nextInt(n + 2)
@@ -99,11 +99,21 @@ public final class MinimalQuorums {
 
     /** A quorum of each system that are disjoint, in the smallest group in which they are found. */
     public Optional<Disjoint> disjoint(QuorumSystem one, QuorumSystem other) {
-        return IntStream.range(0, groups.size())
-                .mapToObj(index -> beside(one, other, index)
-                        .or(() -> beside(other, one, index).map(Disjoint::reversed)))
-                .flatMap(Optional::stream)
-                .findFirst();
+        return disjoint(one, other, Long.MAX_VALUE);
+    }
+
+    /** The same, but the search ends after the first group that takes more than so many {@linkplain EvaluationMeter units}. */
+    public Optional<Disjoint> disjoint(QuorumSystem one, QuorumSystem other, long units) {
+        for (int i = 0; i < groups.size(); i++) {
+            int index = i;
+            long before = meter.used();
+            Optional<Disjoint> found =
+                    beside(one, other, index).or(() -> beside(other, one, index).map(Disjoint::reversed));
+            if (found.isPresent() || meter.used() - before > units) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Disjoint> beside(QuorumSystem one, QuorumSystem other, int index) {

@@ -11,6 +11,9 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.formula.structure.Evaluator;
+import dev.earshot.verifier.logic.formula.structure.Structure;
+import dev.earshot.verifier.logic.formula.structure.Value;
 import dev.earshot.verifier.logic.formula.walk.TermMemo;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.util.List;
@@ -81,6 +84,18 @@ public record QuorumSystem(Term test) {
     /** That the set is a quorum. */
     public Term holds(ProcessSet set) {
         return substituted(test, set);
+    }
+
+    /** Whether the set, given as bits, is a quorum in a group with these values of n and the parameters. */
+    public boolean accepts(int set, Structure group) {
+        return Evaluator.holds(test, withMembers(group, set));
+    }
+
+    /** The structure in which {@link #MEMBER} stands for the set, which is given as bits. */
+    public static Structure withMembers(Structure structure, int set) {
+        return structure.toBuilder()
+                .computed(MEMBER, at -> new Value.Truth(((set >> ((Value.Process) at.get(0)).index()) & 1) != 0))
+                .build();
     }
 
     /** The term with the set in place of {@link #MEMBER}. */

@@ -62,11 +62,12 @@ final class QuorumLaws {
     private Optional<Certificate> proved(MeetingLaw law) {
         boolean hasParts = law.hasParts(names);
         List<ProofStrategy> atMost = hasParts ? ProofStrategy.BY_COUNTING : ProofStrategy.FOR_LAWS;
+        MeetingLaw listed = law.withRowsListed();
         return (hasParts ? prover.apply(law.theorem(), ProofStrategy.BY_PARTS) : Optional.<Certificate>empty())
                 .or(() -> law.theoremOfAnySubgroups().flatMap(it -> prover.apply(it, ProofStrategy.BY_COUNTING)))
-                .or(() -> prover.apply(law.theorem(), ProofStrategy.BY_COUNTING))
-                .or(() -> inSteps(law.stepsByNumbers()))
-                .or(() -> prover.apply(law.theoremWithCandidates(), atMost));
+                .or(() -> prover.apply(listed.theorem(), ProofStrategy.BY_COUNTING))
+                .or(() -> inSteps(listed.stepsByNumbers()))
+                .or(() -> prover.apply(listed.theoremWithCandidates(), atMost));
     }
 
     private Optional<Certificate> inSteps(List<Sequent> steps) {

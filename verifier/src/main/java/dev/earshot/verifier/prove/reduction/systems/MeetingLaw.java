@@ -63,6 +63,12 @@ public record MeetingLaw(List<Labelled> given, QuorumSystem one, QuorumSystem ot
         });
     }
 
+    /** The same law, with {@linkplain RowListing sums} for the counts in rows. */
+    public MeetingLaw withRowsListed() {
+        return new MeetingLaw(
+                given, new QuorumSystem(RowListing.of(one.test())), new QuorumSystem(RowListing.of(other.test())));
+    }
+
     /** The law, said of two arbitrary sets. */
     public Sequent theorem() {
         return theorem(Terms.and(one.holds(A), other.holds(B)), meet(A, B));

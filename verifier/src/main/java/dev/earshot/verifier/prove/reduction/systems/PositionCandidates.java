@@ -27,13 +27,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PositionCandidates {
     /** The members of a longer row are not offered. */
-    private static final int LONGEST_ROW = 16;
+    static final int LONGEST_ROW = 16;
 
     private PositionCandidates() {}
 
-    /** An equivalent sequent, in whose goal each closed quantifier over a process also speaks of each candidate. */
+    /** An equivalent sequent, in whose goal each closed quantifier over a process also speaks of each candidate, and {@linkplain RowListing rows are listed}. */
     public static Sequent inGoal(Sequent sequent) {
-        Term goal = Rewriting.rewrite(sequent.goal().formula(), it -> {
+        Term goal = Rewriting.rewrite(RowListing.of(sequent.goal().formula()), it -> {
             if (!(it instanceof Bind bind)
                     || bind.is(Binder.COUNT)
                     || !bind.free().isEmpty()

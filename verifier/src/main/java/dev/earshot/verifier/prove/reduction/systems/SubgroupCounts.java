@@ -1,5 +1,6 @@
 package dev.earshot.verifier.prove.reduction.systems;
 
+import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Bind;
 import dev.earshot.verifier.logic.formula.Binder;
 import dev.earshot.verifier.logic.formula.Function;
@@ -46,8 +47,28 @@ final class SubgroupCounts {
                 for (Term member : List.of(a.has(E), b.has(E))) {
                     facts.add(Terms.eq(Terms.add(count(subgroup, member), count(subgroup, Terms.not(member))), size));
                 }
+                for (ProcessSet set : List.of(a, b)) {
+                    listed(set)
+                            .forEach(process -> facts.add(Terms.implies(
+                                    Terms.and(Rewriting.substitute(subgroup, E, process), set.has(process)),
+                                    Terms.lt(Terms.integer(0), count(subgroup, set.has(E))))));
+                }
             }
         });
+    }
+
+    /** The processes that the formula names by a position, and of which it asks whether they are in the set. */
+    private Set<Term> listed(ProcessSet set) {
+        Set<Term> processes = new LinkedHashSet<>();
+        Rewriting.visit(formula, it -> {
+            if (it instanceof Apply process
+                    && process.is(Function.IN_TURN)
+                    && process.free().isEmpty()
+                    && Rewriting.contains(formula, set.has(process)::equals)) {
+                processes.add(process);
+            }
+        });
+        return processes;
     }
 
     private Term count(Term subgroup, Term member) {
