@@ -208,14 +208,16 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         VerificationScheduler limited =
                 scheduler.limitedTo(Math.min(units, scheduler.budget().left()));
         try (limited) {
-            return new VerificationPipeline<>(edited, Set.of(claim), setup.ofDerived(), limited).withCrashes(claim);
+            return new VerificationPipeline<>(edited, Set.of(claim), setup.ofDerived(), limited)
+                    .withCrashes(claim, services);
         } finally {
             scheduler.budget().draw(limited.meter().spent());
             TranslationCache.withdraw(edited);
         }
     }
 
-    private ClaimProver.Result withCrashes(String claim) {
+    /** @param unlimited for the bound on crashes, which has a budget of its own and must not end with that of the proof */
+    private ClaimProver.Result withCrashes(String claim, VerificationServices unlimited) {
         Optional<Admitted<P>> admitted = forProof();
         Verdict verdict = admitted.flatMap(it -> verdictIn(it, claim))
                 // a false invariant is left out of the proof, but would be pasted with the claim
@@ -233,7 +235,7 @@ final class VerificationPipeline<P extends RoundProcess<?, ?>> {
         return new ClaimProver.Result(
                 verdict, admitted.filter(any -> verdict.isGood()).flatMap(it -> {
                     SystemProofs<P> proofs = it.attempt().proofs();
-                    return new LivenessTasks(proofs.problem(), services, proofs.decisions(), List.of())
+                    return new LivenessTasks(proofs.problem(), unlimited, proofs.decisions(), List.of())
                             .of(it.verdicts().claims()).stream().findFirst();
                 }));
     }

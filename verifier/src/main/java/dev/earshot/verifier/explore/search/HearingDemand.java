@@ -9,22 +9,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a good round asks of the heard-of sets in one group. The numbers are lower bounds on processes.
+ * What a good round asks of the heard-of sets in one group. Each family of sets has the supersets of its members.
  *
- * @param each every process hears so many
- * @param coordinator the coordinator of every process hears so many
- * @param kernel so many are heard by all
+ * @param each every process hears one of these sets
+ * @param coordinator the coordinator of every process hears one of these
+ * @param kernel those who are heard by all are one of these
  * @param isUniform whether all hear the same set
  * @param hearsCoordinator whether every process hears its coordinator
  */
 @NullMarked
-public record HearingDemand(int each, int coordinator, int kernel, boolean isUniform, boolean hearsCoordinator) {
+public record HearingDemand(
+        MaskSet each, MaskSet coordinator, MaskSet kernel, boolean isUniform, boolean hearsCoordinator) {
     boolean speaksOfCoordinators() {
-        return coordinator > 0 || hearsCoordinator;
+        return !coordinator.contains(0) || hearsCoordinator;
     }
 
     /**
@@ -35,8 +37,7 @@ public record HearingDemand(int each, int coordinator, int kernel, boolean isUni
     List<Product> products(int n, List<Pid> coordinators) {
         List<Product> products = new ArrayList<>();
         for (int common = (1 << n) - 1; common >= 0; common--) {
-            int members = Integer.bitCount(common);
-            if (isUniform ? members >= kernel : members == kernel) {
+            if (kernel.contains(common) && (isUniform || isLeastKernel(common, n))) {
                 MaskSet[] sets = around(common, n, coordinators);
                 if (Stream.of(sets).noneMatch(MaskSet::isEmpty)) {
                     products.add(new Product(sets, false));
@@ -46,6 +47,12 @@ public record HearingDemand(int each, int coordinator, int kernel, boolean isUni
         return products;
     }
 
+    private boolean isLeastKernel(int common, int n) {
+        return IntStream.range(0, n)
+                .map(q -> common & ~(1 << q))
+                .noneMatch(smaller -> smaller != common && kernel.contains(smaller));
+    }
+
     /** For each process, its sets that contain the common one. Equal ones are one object, which the expander exploits. */
     private MaskSet[] around(int common, int n, List<Pid> coordinators) {
         int excluded = isUniform ? ~common & ((1 << n) - 1) : 0;
@@ -53,17 +60,14 @@ public record HearingDemand(int each, int coordinator, int kernel, boolean isUni
         MaskSet[] sets = new MaskSet[n];
         for (int p = 0; p < n; p++) {
             int included = common | (hearsCoordinator ? 1 << coordinators.get(p).index() : 0);
-            MaskSet set = MaskSet.none(n);
-            for (int size = least(Pid.of(p), coordinators); size <= n; size++) {
-                set = set.or(MaskSet.between(n, included, excluded, size));
-            }
+            MaskSet set = allowed(Pid.of(p), coordinators).and(MaskSet.between(n, included, excluded, -1));
             sets[p] = known.computeIfAbsent(set, same -> same);
         }
         return sets;
     }
 
-    private int least(Pid p, List<Pid> coordinators) {
-        return coordinators.contains(p) ? Math.max(each, coordinator) : each;
+    private MaskSet allowed(Pid p, List<Pid> coordinators) {
+        return coordinators.contains(p) ? each.and(coordinator) : each;
     }
 
     /** Whether these sets meet it. This is the reference for {@link #products}. */
@@ -72,12 +76,12 @@ public record HearingDemand(int each, int coordinator, int kernel, boolean isUni
         for (Pid p : PidSet.all(sets.n())) {
             PidSet heard = sets.of(p);
             heardByAll = heardByAll.and(heard);
-            if (heard.size() < least(p, coordinators)
+            if (!allowed(p, coordinators).contains((int) heard.bits())
                     || (isUniform && !heard.equals(sets.of(Pid.of(0))))
                     || (hearsCoordinator && !heard.contains(coordinators.get(p.index())))) {
                 return false;
             }
         }
-        return heardByAll.size() >= kernel;
+        return kernel.contains((int) heardByAll.bits());
     }
 }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.state;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /** A set of sets of processes, each of these as bits; for at most 16 processes. */
 public final class MaskSet {
@@ -30,9 +31,14 @@ public final class MaskSet {
 
     /** The sets that contain all of one set, nothing of another, and have this many members; any number if -1. */
     public static MaskSet between(int n, int in, int out, int size) {
+        return of(n, mask -> (mask & in) == in && (mask & out) == 0 && (size < 0 || Integer.bitCount(mask) == size));
+    }
+
+    /** The sets that pass the test. */
+    public static MaskSet of(int n, IntPredicate test) {
         MaskSet set = none(n);
         for (int mask = 0; mask < 1 << n; mask++) {
-            if ((mask & in) == in && (mask & out) == 0 && (size < 0 || Integer.bitCount(mask) == size)) {
+            if (test.test(mask)) {
                 set.words[mask >>> 6] |= 1L << mask;
             }
         }

@@ -15,6 +15,7 @@ import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
+import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import java.lang.reflect.AnnotatedElement;
@@ -69,6 +70,9 @@ public final class JavaClaimPrinter {
 
     private final Map<Var, Key> keys = new HashMap<>();
     private final Set<AnnotatedElement> named = new LinkedHashSet<>();
+    /** What {@link QuorumSystem#MEMBER} stands for, if a quorum's test is written. */
+    private String testedSet = "";
+
     private boolean hasFailed;
     private boolean lacksProcess;
     private int nodes;
@@ -90,6 +94,18 @@ public final class JavaClaimPrinter {
         if (writer.lacksProcess) {
             return of(term, parts, List.of(Var.fresh("p", Sort.PID))).map(body -> "g.forAll(p -> " + body + ")");
         }
+        return writer.hasFailed ? Optional.empty() : Optional.of(java);
+    }
+
+    /**
+     * The Java which says that a set is a quorum, in the scope of a process p.
+     *
+     * @param set Java for a {@code PidSet}
+     */
+    public static Optional<String> ofQuorum(QuorumSystem system, String set, StateAccessPaths parts) {
+        JavaClaimPrinter writer = new JavaClaimPrinter(parts, List.of(Var.fresh("p", Sort.PID)));
+        writer.testedSet = set;
+        String java = writer.text(system.test()).java();
         return writer.hasFailed ? Optional.empty() : Optional.of(java);
     }
 
@@ -382,6 +398,9 @@ public final class JavaClaimPrinter {
         }
         if (apply.is(Function.N) || apply.is(Vocabulary.PHASE)) {
             return atom("g." + function.name() + "()");
+        }
+        if (apply.is(QuorumSystem.MEMBER) && !testedSet.isEmpty()) {
+            return atom(testedSet + ".contains(" + text(apply.argument(0)).java() + ")");
         }
         if (apply.is(Vocabulary.ALIVE)) {
             return atom("g.alive(" + process(apply.argument(0)) + ")");

@@ -46,6 +46,9 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
     /** The most units for a proof. One that fails then costs about two cold proofs of LastVoting. */
     private static final long EFFORT = 48_000_000;
 
+    /** The same with quorum systems, where the bounded check of the lemmas alone can take as much. */
+    private static final long EFFORT_WITH_QUORUMS = 2 * EFFORT;
+
     /**
      * How many times the states of a diagnosis three processes get. That covers all runs of LastVoting with a lock, which
      * blocks only after four bad phases.
@@ -151,7 +154,7 @@ public final class DerivedTermination<P extends RoundProcess<?, ?>> {
             List<List<String>> conditions =
                     rounds.get().stream().map(search.text()::java).toList();
             DerivedClaim candidate = new DerivedClaim(termination, conditions, CounterFacts.NONE);
-            ClaimProver.Result result = verified(candidate, EFFORT);
+            ClaimProver.Result result = verified(candidate, search.hasQuorums() ? EFFORT_WITH_QUORUMS : EFFORT);
             if (!result.verdict().isGood() && !(result.verdict() instanceof Verdict.Refuted)) {
                 for (CounterFacts facts : search.counters(rounds.get()).stream().toList()) {
                     DerivedClaim guided = new DerivedClaim(termination, conditions, facts);

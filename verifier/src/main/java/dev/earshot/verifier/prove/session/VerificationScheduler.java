@@ -156,7 +156,7 @@ public final class VerificationScheduler implements AutoCloseable {
 
     /**
      * A scheduler for a verification within this one, which the caller closes. It is cancelled with this one, and once its
-     * meter shows so many units. It has one thread, so that it always gets equally far.
+     * meter shows so many units. It has one thread, so that it always gets equally far. The laws of quorums are those of this one.
      */
     public VerificationScheduler limitedTo(long units) {
         VerificationScheduler trial = new VerificationScheduler(1, (finished, total, task) -> {});
@@ -164,6 +164,9 @@ public final class VerificationScheduler implements AutoCloseable {
             trial.cancel();
             return true;
         });
+        synchronized (provers) {
+            trial.forLaws = forLaws;
+        }
         trials.add(trial);
         if (isCancelled()) {
             trial.cancel();

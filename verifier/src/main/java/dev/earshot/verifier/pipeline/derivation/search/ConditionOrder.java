@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline.derivation.search;
 
 import dev.earshot.verifier.explore.search.HearingDemand;
+import dev.earshot.verifier.explore.state.MaskSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,28 +23,30 @@ final class ConditionOrder {
     /** Code with more thresholds gets the first ones. */
     private static final int MOST_THRESHOLDS = 8;
 
-    /** The largest first. */
-    private final List<CountThreshold> thresholds;
+    /** The counts, the largest first, and then the quorums. The search gives them up in this order. */
+    private final List<Threshold> thresholds;
 
     private final List<GroupSize> sizes;
     private final boolean hasCoordinator;
     private final Map<RoundCondition, RoundCondition> closed = new HashMap<>();
 
-    /** The order for all, a majority, some, and the thresholds of the code that differ from these and can be met. */
-    ConditionOrder(List<CountThreshold> guards, List<GroupSize> sizes, boolean hasCoordinator) {
+    /** The order for all, a majority, some, the counts of the code that differ from these and can be met, and its quorums. */
+    ConditionOrder(
+            List<CountThreshold> guards, List<QuorumThreshold> quorums, List<GroupSize> sizes, boolean hasCoordinator) {
         this.sizes = sizes;
         this.hasCoordinator = hasCoordinator;
         Set<List<Integer>> known = new HashSet<>();
-        this.thresholds = Stream.concat(
+        Stream<CountThreshold> counts = Stream.concat(
                         Stream.of(CountThreshold.ALL, CountThreshold.MAJORITY, CountThreshold.SOME), guards.stream())
                 .filter(it -> sum(it) > 0 && sizes.stream().allMatch(size -> it.least(size) <= size.n()))
                 .filter(it -> known.add(values(it)))
                 .limit(MOST_THRESHOLDS)
-                .sorted(Comparator.comparingInt(it -> -sum(it)))
+                .sorted(Comparator.comparingInt(it -> -sum(it)));
+        this.thresholds = Stream.<Threshold>concat(counts, quorums.stream().limit(MOST_THRESHOLDS))
                 .toList();
     }
 
-    List<CountThreshold> thresholds() {
+    List<Threshold> thresholds() {
         return thresholds;
     }
 
@@ -69,27 +72,40 @@ final class ConditionOrder {
     HearingDemand demand(RoundCondition condition, GroupSize size) {
         RoundCondition stated = shortest(condition);
         return new HearingDemand(
-                least(stated.each(), size),
-                least(stated.coordinator(), size),
-                least(stated.kernel(), size),
+                sets(stated.each(), size),
+                sets(stated.coordinator(), size),
+                sets(stated.kernel(), size),
                 stated.isUniform(),
                 stated.hearsCoordinator());
     }
 
-    /** The least number that meets these thresholds. */
-    int least(int met, GroupSize size) {
-        int least = 0;
-        for (int i = 0; i < thresholds.size(); i++) {
-            least = Math.max(least, (met >> i & 1) == 0 ? 0 : thresholds.get(i).least(size));
-        }
-        return least;
+    /** The thresholds that the bits stand for. */
+    List<Threshold> among(int met) {
+        return IntStream.range(0, thresholds.size())
+                .filter(i -> (met >> i & 1) != 0)
+                .mapToObj(thresholds::get)
+                .toList();
     }
 
-    /** The thresholds that so many processes meet. */
+    private MaskSet sets(int met, GroupSize size) {
+        return among(met).stream().map(it -> it.sets(size)).reduce(MaskSet.of(size.n(), any -> true), MaskSet::and);
+    }
+
+    /** A size that each set has which meets these thresholds. */
+    private int least(int met, GroupSize size) {
+        return among(met).stream().mapToInt(it -> it.least(size)).max().orElse(0);
+    }
+
+    /** A size from which on every set meets these thresholds. */
+    int sufficient(int met, GroupSize size) {
+        return among(met).stream().mapToInt(it -> it.sufficient(size)).max().orElse(0);
+    }
+
+    /** The thresholds that any so many processes meet. */
     private int metBy(int count, GroupSize size) {
         int met = 0;
         for (int i = 0; i < thresholds.size(); i++) {
-            met |= count >= thresholds.get(i).least(size) ? 1 << i : 0;
+            met |= count >= thresholds.get(i).sufficient(size) ? 1 << i : 0;
         }
         return met;
     }
@@ -111,12 +127,19 @@ final class ConditionOrder {
         int kernel = Math.max(least(condition.kernel(), size), condition.hearsCoordinator() ? 1 : 0);
         int each = Math.max(least(condition.each(), size), kernel);
         int coordinator = Math.max(least(condition.coordinator(), size), each);
+        // no size says that a set is a quorum, so the thresholds themselves are passed on too
+        int ofEach = condition.each() | condition.kernel();
+        int ofCoordinator = condition.coordinator() | ofEach;
         if (condition.isUniform() || each == size.n()) {
-            int met = metBy(coordinator, size);
+            int met = metBy(coordinator, size) | ofCoordinator;
             return new RoundCondition(met, met, met, true, condition.hearsCoordinator() || coordinator == size.n());
         }
         return new RoundCondition(
-                metBy(each, size), metBy(coordinator, size), metBy(kernel, size), false, condition.hearsCoordinator());
+                metBy(each, size) | ofEach,
+                metBy(coordinator, size) | ofCoordinator,
+                metBy(kernel, size) | condition.kernel(),
+                false,
+                condition.hearsCoordinator());
     }
 
     /** What a condition can give up, in the order in which that is tried. What costs crashes comes first. */

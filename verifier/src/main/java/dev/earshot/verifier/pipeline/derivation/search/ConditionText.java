@@ -58,7 +58,7 @@ public final class ConditionText {
 
     private List<Conjunct> conjuncts(RoundCondition closed) {
         RoundCondition condition = order.shortest(closed);
-        List<CountThreshold> ofEach = new ArrayList<>(among(condition.each()));
+        List<CountThreshold> ofEach = new ArrayList<>(among(condition.each(), CountThreshold.class));
         List<Conjunct> conjuncts = new ArrayList<>();
         if (condition.isUniform()) {
             Optional<CountThreshold> joined =
@@ -70,8 +70,13 @@ public final class ConditionText {
                     .orElse(new Conjunct("all hear the same set", "PerRound.uniform()")));
         }
         ofEach.forEach(it -> conjuncts.add(eachHears(it)));
-        among(condition.coordinator()).forEach(it -> conjuncts.add(coordinatorHears(it)));
-        among(condition.kernel()).forEach(it -> conjuncts.add(heardByAll(it)));
+        among(condition.coordinator(), CountThreshold.class).forEach(it -> conjuncts.add(coordinatorHears(it)));
+        among(condition.kernel(), CountThreshold.class).forEach(it -> conjuncts.add(heardByAll(it)));
+        conjuncts.addAll(ofQuorums(condition.each(), "each hears %s", "g.heardOf(p)"));
+        conjuncts.addAll(
+                ofQuorums(condition.coordinator(), "the coordinator hears %s", "g.heardOf(g.at(" + coordinator + "))"));
+        conjuncts.addAll(
+                ofQuorums(condition.kernel(), "all have %s in common", "g.those(y -> g.forAll(z -> g.heard(z, y)))"));
         if (condition.hearsCoordinator()) {
             conjuncts.add(new Conjunct(
                     "all hear the coordinator", "PerRound.coordinatorHeardByAll(p -> " + coordinator + ")"));
@@ -79,10 +84,17 @@ public final class ConditionText {
         return conjuncts;
     }
 
-    private List<CountThreshold> among(int bits) {
-        return IntStream.range(0, order.thresholds().size())
-                .filter(i -> (bits >> i & 1) != 0)
-                .mapToObj(order.thresholds()::get)
+    private <T extends Threshold> List<T> among(int bits, Class<T> kind) {
+        return order.among(bits).stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    /** @param set Java for the set that must be a quorum; it binds none of the names that a quorum's test may */
+    private List<Conjunct> ofQuorums(int bits, String words, String set) {
+        return among(bits, QuorumThreshold.class).stream()
+                .map(it -> Conjunct.ofEach(words.replace("%s", it.words()), it.java(set)))
                 .toList();
     }
 

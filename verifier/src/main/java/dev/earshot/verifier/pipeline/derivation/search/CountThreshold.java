@@ -1,5 +1,6 @@
 package dev.earshot.verifier.pipeline.derivation.search;
 
+import dev.earshot.verifier.explore.state.MaskSet;
 import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Bind;
 import dev.earshot.verifier.logic.formula.Binder;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * @param factor positive
  * @param bound over n and the parameters
  */
-record CountThreshold(long factor, boolean isStrict, Term bound) {
+record CountThreshold(long factor, boolean isStrict, Term bound) implements Threshold {
     static final CountThreshold SOME = fraction(0, 1);
     static final CountThreshold MAJORITY = fraction(1, 2);
     static final CountThreshold ALL = new CountThreshold(1, false, Terms.n());
@@ -46,8 +47,12 @@ record CountThreshold(long factor, boolean isStrict, Term bound) {
         return new CountThreshold(denominator, true, Terms.mul(numerator, Terms.n()));
     }
 
-    /** The bounds with which the code compares a count, or any number with n. */
-    static List<CountThreshold> ofGuards(RoundSystem system) {
+    /**
+     * The bounds with which the code compares a count, or any number with n.
+     *
+     * @param hasQuorums whether to leave out what reads positions, since a {@link QuorumThreshold} stands for it
+     */
+    static List<CountThreshold> ofGuards(RoundSystem system, boolean hasQuorums) {
         Set<CountThreshold> found = new LinkedHashSet<>();
         for (RoundRelation round : system.rounds()) {
             Stream.of(
@@ -55,8 +60,12 @@ record CountThreshold(long factor, boolean isStrict, Term bound) {
                             round.updates().stream().map(Layout.Update::value),
                             round.operators().stream().map(MailboxOperator::member))
                     .flatMap(terms -> terms)
-                    .forEach(term ->
-                            Rewriting.visit(term, part -> of(part, system).ifPresent(found::add)));
+                    .forEach(term -> Rewriting.visit(
+                            term,
+                            part -> of(part, system)
+                                    .filter(any -> !hasQuorums
+                                            || !Rewriting.functions(part).contains(Function.POSITION))
+                                    .ifPresent(found::add)));
         }
         return List.copyOf(found);
     }
@@ -99,8 +108,20 @@ record CountThreshold(long factor, boolean isStrict, Term bound) {
                 && apply.arguments().stream().allMatch(it -> isFixed(it, system));
     }
 
+    @Override
+    public int sufficient(GroupSize size) {
+        return least(size);
+    }
+
+    @Override
+    public MaskSet sets(GroupSize size) {
+        int least = least(size);
+        return MaskSet.of(size.n(), set -> Integer.bitCount(set) >= least);
+    }
+
     /** The least h that meets it. */
-    int least(GroupSize size) {
+    @Override
+    public int least(GroupSize size) {
         long least = value(bound, size) + (isStrict ? 1 : 0);
         return (int) Math.min(size.n() + 1, Math.max(0, Math.floorDiv(least + factor - 1, factor)));
     }

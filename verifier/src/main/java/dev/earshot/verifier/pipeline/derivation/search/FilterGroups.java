@@ -52,8 +52,8 @@ final class FilterGroups<P extends RoundProcess<?, ?>> {
                 chosen.add(size);
             }
         }
-        for (CountThreshold larger : order.thresholds()) {
-            for (CountThreshold smaller : order.thresholds()) {
+        for (Threshold larger : order.thresholds()) {
+            for (Threshold smaller : order.thresholds()) {
                 Predicate<GroupSize> areApart = size -> larger.least(size) > smaller.least(size);
                 // where the larger one asks for all, it cannot be told from that
                 Predicate<GroupSize> leaveChoice =

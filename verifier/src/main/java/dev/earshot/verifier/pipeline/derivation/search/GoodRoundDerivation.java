@@ -73,7 +73,9 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
                         system, first.getValue(), first.getKey().n()));
         List<GroupSize> sizes = List.copyOf(bySize.keySet());
         this.perPhase = protocol.roundOrder().perPhase();
-        this.order = new ConditionOrder(CountThreshold.ofGuards(system), sizes, role.isPresent());
+        List<QuorumThreshold> quorums = QuorumThreshold.ofGuards(system, bySize);
+        this.order = new ConditionOrder(
+                CountThreshold.ofGuards(system, !quorums.isEmpty()), quorums, sizes, role.isPresent());
         this.text = new ConditionText(
                 order, role.map(CoordinatorRole::java).orElse(""), new ParameterAccess(protocol)::java);
         this.groups = new FilterGroups<>(
@@ -229,6 +231,11 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
         return rounds.stream().map(it -> order.demand(it, member.size())).toList();
     }
 
+    /** Whether its conditions can ask for the quorums of the code. */
+    public boolean hasQuorums() {
+        return order.thresholds().stream().anyMatch(QuorumThreshold.class::isInstance);
+    }
+
     /** Whether some process must hear all in one of the rounds. */
     public boolean needsAll(List<RoundCondition> rounds) {
         return rounds.stream().anyMatch(it -> ((it.each() | it.coordinator()) & 1) != 0);
@@ -254,7 +261,7 @@ public final class GoodRoundDerivation<P extends RoundProcess<?, ?>> {
             }
         }
         for (FilterGroups.Member<P> member : ascending) {
-            int leastLive = order.least(order.every() & ~1, member.size());
+            int leastLive = order.sufficient(order.every() & ~1, member.size());
             if (leastLive < member.size().n()) {
                 search(member, leastLive, findings);
             }

@@ -21,7 +21,8 @@ class ConditionOrderTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void every_weaker_condition_is_within_one_of_the_next_weaker_ones(boolean hasCoordinator) {
-        ConditionOrder order = new ConditionOrder(List.of(CountThreshold.fraction(2, 3)), SIZES, hasCoordinator);
+        ConditionOrder order =
+                new ConditionOrder(List.of(CountThreshold.fraction(2, 3)), List.of(), SIZES, hasCoordinator);
         Set<RoundCondition> all = new HashSet<>();
         for (int code = 0; code < 1 << 14; code++) {
             RoundCondition any = new RoundCondition(
@@ -44,7 +45,8 @@ class ConditionOrderTest {
     @Test
     void a_share_of_n_has_a_named_predicate_however_the_code_writes_it() {
         Term rounded = Terms.div(Terms.mul(2, Terms.n()), Terms.integer(3));
-        ConditionOrder order = new ConditionOrder(List.of(new CountThreshold(1, true, rounded)), SIZES, false);
+        ConditionOrder order =
+                new ConditionOrder(List.of(new CountThreshold(1, true, rounded)), List.of(), SIZES, false);
 
         assertThat(new ConditionText(order, "", name -> "p." + name).java(order.stable(order.every() & ~1)))
                 .containsExactly("PerRound.uniformMoreThan(2, 3)");
@@ -53,7 +55,8 @@ class ConditionOrderTest {
     @Test
     void any_other_threshold_is_written_out() {
         Term allButOne = Terms.sub(Terms.n(), Terms.integer(1));
-        ConditionOrder order = new ConditionOrder(List.of(new CountThreshold(1, false, allButOne)), SIZES, true);
+        ConditionOrder order =
+                new ConditionOrder(List.of(new CountThreshold(1, false, allButOne)), List.of(), SIZES, true);
 
         assertThat(new ConditionText(order, "p.coord()", name -> "p." + name)
                         .java(order.closed(new RoundCondition(0, 2, 0, false, false))))
