@@ -285,9 +285,9 @@ public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The decisions of a member: those that it retains, and each new one. They are not ordered by instance, and
-     * instances in which it took no part may be missing. The stream fails when the member stops or restarts, after
-     * it has delivered its backlog. If the member forgets a decision before the stream is run again, that run fails with
+     * The decisions of a member: those that it retains, and each new one. They are not ordered by instance. The
+     * member fetches those that it has missed. The stream fails if no peer has them, and when the member stops or
+     * restarts, after it has delivered its backlog. If the member forgets a decision before the stream is run again, that run fails with
      * a {@link DecisionGapException}. {@link #decisionsFrom} goes on across restarts.
      *
      * <p>While the stream is {@code stream-buffer} decisions behind, the member rejects proposals. It still joins the

@@ -95,8 +95,8 @@ public final class SmtLibWriter {
     }
 
     private String text(String header, String logic) {
-        StringBuilder text = new StringBuilder(comment(header));
-        return text + "(set-logic " + logic + ")\n" + signature.declarations() + assertions + "(check-sat)\n";
+        return comment(header) + "(set-logic " + logic + ")\n" + signature.declarations() + assertions
+                + "(check-sat)\n";
     }
 
     /** The text as comment lines. Names of claims are any text, and a carriage return too would end a comment. */
