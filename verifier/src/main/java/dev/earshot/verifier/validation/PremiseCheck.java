@@ -18,6 +18,8 @@ import dev.earshot.verifier.logic.transition.RoundRelation;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Tense;
 import dev.earshot.verifier.logic.transition.Vocabulary;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.OperationOrigin;
 import dev.earshot.verifier.prove.obligation.OperationOrigin.Stage;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -81,6 +83,17 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     /** All that the outcome depends on, besides the code and the arguments of {@link #run}. */
     public List<Object> formulas() {
         return List.of(read, simplified, added, alters);
+    }
+
+    /** On how many executed steps the premises held. */
+    private record Steps(int count) {}
+
+    /** As {@link #run}, unless the store has the result for this code and these premises. */
+    public int stored(
+            TaskResultCache results, ProtocolCodeDigests code, long seed, int cases, BooleanSupplier cancelled) {
+        return results.of(Steps.class, () -> List.of(code.ofRuns(), formulas(), cases, seed))
+                .orElse(() -> new Steps(run(code.constantsOfRuns(), seed, cases, cancelled)))
+                .count();
     }
 
     /**

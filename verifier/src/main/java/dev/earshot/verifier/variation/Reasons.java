@@ -13,6 +13,7 @@ import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.Session;
@@ -104,13 +105,19 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         }
         Prover prover = new Prover(options.proving());
         RoundSystem stated = reading.system().get();
-        RoundSystem system = addLemmas.apply(AuxiliaryInvariants.added(reader, protocol, stated, prover));
+        TaskResultCache results = new TaskResultCache(store, () -> prover.stoppedByClock() > 0);
+        RoundSystem system = addLemmas.apply(
+                AuxiliaryInvariants.of(reader, protocol, stated).added(results, options.proving(), () -> prover));
         Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
             List<ProofObligation> obligations = session.proofObligations();
             new PremiseCheck<>(protocol, reading.read().orElseThrow(), stated, system, obligations)
-                    .run(reading.constants(), options.validationSeed(), options.validationCases(), prover::isCancelled);
-            TaskResultCache results = new TaskResultCache(store, () -> prover.stoppedByClock() > 0);
+                    .stored(
+                            results,
+                            new ProtocolCodeDigests(protocol),
+                            options.validationSeed(),
+                            options.validationCases(),
+                            prover::isCancelled);
             List<Optional<Set<String>>> used = workers.all(
                     obligations, ProofObligation::name, obligation -> used(session, obligation, results, options));
             return new Explained(system, obligations, used).reasons();

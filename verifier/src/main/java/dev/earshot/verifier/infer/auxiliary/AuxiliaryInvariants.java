@@ -7,16 +7,19 @@ import dev.earshot.verifier.logic.transition.DeepStack;
 import dev.earshot.verifier.logic.transition.GuidedClaim;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary.FoundNames;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.obligation.StateCell;
 import dev.earshot.verifier.prove.session.RecordInvariantSelector;
 import dev.earshot.verifier.prove.smt.Prover;
+import dev.earshot.verifier.prove.smt.Settings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Adds to a system the invariants that its author need not state: what the constructors of records ensure, which
@@ -94,6 +97,23 @@ public final class AuxiliaryInvariants {
         AuxiliaryInvariants routine = of(reader, protocol, system);
         return routine.with(routine.chosen(prover));
     }
+
+    /**
+     * The system with the invariants that are chosen, or that the store has as chosen.
+     *
+     * @param prover has these settings, and is asked for only if it is needed
+     */
+    public RoundSystem added(TaskResultCache results, Settings settings, Supplier<Prover> prover) {
+        return with(
+                isNeedless()
+                        ? List.of()
+                        : results.of(Chosen.class, () -> List.of(system(), guesses(), settings))
+                                .orElse(() -> new Chosen(chosen(prover.get())))
+                                .invariants());
+    }
+
+    /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
+    private record Chosen(List<String> invariants) {}
 
     /** What a report says of the proofs against overflow, if there are any: what they rest on, and what was added. */
     public static List<String> notes(RoundSystem system) {

@@ -3,7 +3,6 @@ package dev.earshot.verifier.pipeline.crosscheck;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
-import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.Workers;
@@ -22,10 +21,7 @@ import java.util.stream.Stream;
  */
 final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossCheck {
     private final ReadProtocol<P> subject;
-    private final Map<RoundSystem, Future<Steps>> tasks = new LinkedHashMap<>();
-
-    /** On how many executed steps the premises held. */
-    private record Steps(int count) {}
+    private final Map<RoundSystem, Future<Integer>> tasks = new LinkedHashMap<>();
 
     PremiseCrossCheck(ReadProtocol<P> subject) {
         this.subject = subject;
@@ -37,27 +33,25 @@ final class PremiseCrossCheck<P extends RoundProcess<?, ?>> implements CrossChec
                 problem.system(), any -> subject.scheduler().later("validation of the premises", () -> steps(problem)));
     }
 
-    private Steps steps(ProofProblem<?> problem) {
+    private int steps(ProofProblem<?> problem) {
         List<ProofObligation> obligations = Stream.concat(
                         problem.obligations().stream(), Obligations.settled(problem.system()).keySet().stream())
                 .toList();
         PremiseCheck<P> check = new PremiseCheck<>(
                 subject.protocol(), subject.asRead(), subject.simplified(), problem.system(), obligations);
-        ProtocolCodeDigests code = subject.code();
-        int cases = subject.options().validationCases();
-        long seed = subject.options().validationSeed();
-        return subject.results()
-                .of(Steps.class, () -> List.of(code.ofRuns(), check.formulas(), cases, seed))
-                .orElse(() ->
-                        new Steps(check.run(code.ofRuns().constants(), seed, cases, subject.scheduler()::isCancelled)));
+        return check.stored(
+                subject.results(),
+                subject.code(),
+                subject.options().validationSeed(),
+                subject.options().validationCases(),
+                subject.scheduler()::isCancelled);
     }
 
     @Override
     public CheckResult await(ProofsToCheck proofs, CheckCoverage coverage) {
         startOnObligations(proofs.problem());
         awaitStarted();
-        boolean isTried =
-                tasks.values().stream().allMatch(task -> Workers.result(task).count() > 0);
+        boolean isTried = tasks.values().stream().allMatch(task -> Workers.result(task) > 0);
         return isTried
                 ? new CheckResult.Passed(ReportNotes.NONE)
                 : CheckResult.skipped("no step was executed: there are no cases, or constructors reject their values");

@@ -36,9 +36,6 @@ public record ProofModel<P extends RoundProcess<?, ?>>(
         RoundSystem selected,
         List<ClaimReport> leftOut,
         RoundSystem system) {
-    /** Which auxiliary invariants were chosen. They have obligations like any other, so the choice is not trusted. */
-    private record Chosen(List<String> invariants) {}
-
     /**
      * The model for these claims, or for all if none is named.
      *
@@ -84,15 +81,11 @@ public record ProofModel<P extends RoundProcess<?, ?>>(
     private static RoundSystem withAuxiliaryInvariants(ReadProtocol<?> subject, RoundSystem stated) {
         AuxiliaryInvariants guessed =
                 AuxiliaryInvariants.of(subject.services().setup().reader(), subject.protocol(), stated);
-        if (guessed.isNeedless()) {
-            return guessed.with(List.of());
-        }
         Settings proving = subject.options().proving();
-        Chosen chosen = subject.results()
-                .of(Chosen.class, () -> List.of(guessed.system(), guessed.guesses(), proving))
-                .orElse(() -> new Chosen(
-                        guessed.chosen(subject.scheduler().prover(proving, Attempt.Stage.AUXILIARY_INVARIANTS))));
-        return guessed.with(chosen.invariants());
+        return guessed.added(
+                subject.results(),
+                proving,
+                () -> subject.scheduler().prover(proving, Attempt.Stage.AUXILIARY_INVARIANTS));
     }
 
     /** Whether invariants or lemmas are among the claims that are left out. */

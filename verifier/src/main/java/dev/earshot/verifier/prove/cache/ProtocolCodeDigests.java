@@ -5,6 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,11 @@ public final class ProtocolCodeDigests {
     /** For a task that executes runs under the constraints and assumptions, besides the claims that it watches. */
     public ReachableCode.Digest ofRuns() {
         return of(conditions, protocol.rounds());
+    }
+
+    /** The constants that the code {@linkplain #ofRuns of runs} mentions. */
+    public Collection<?> constantsOfRuns() {
+        return ofRuns().constants();
     }
 
     /** For a task that executes runs, and watches every claim. */

@@ -16,6 +16,8 @@ import dev.earshot.verifier.infer.clauses.JavaAccess;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
+import dev.earshot.verifier.prove.cache.ProtocolCodeDigests;
+import dev.earshot.verifier.prove.cache.TaskResultCache;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.store.ProofStore;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,6 +79,7 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
     private final ParameterRanges ranges;
     private final ConditionForm form;
     private final PointGrid grid;
+    private final TaskResultCache.Entry<StoredCondition> stored;
 
     /** The fields of the parameters, in the order of a point. */
     private final List<String> fields;
@@ -129,6 +133,14 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
         this.form = ConditionForm.of(parameters);
         this.grid = PointGrid.of(form, ranges);
         this.fields = system.parameters().stream().map(Vocabulary::fieldOf).toList();
+        this.stored = new TaskResultCache(store, () -> prover.isCancelled() || prover.stoppedByClock() > 0)
+                .of(
+                        StoredCondition.class,
+                        () -> List.of(
+                                new ProtocolCodeDigests(protocol).ofAll(),
+                                system,
+                                selected.stream().sorted().toList(),
+                                options.withThreads(1).toString()));
     }
 
     /** Makes a running derivation end soon; callable from any thread. */
@@ -148,6 +160,44 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
             return givenUp(List.of(), Limit.RANGES);
         }
         Protocol<P> free = protocol.withClaims(spec -> spec.include(protocol.spec(), this::isKept));
+        return stored.find()
+                .flatMap(known -> known.executed(free).flatMap(executed -> restored(known, executed)))
+                .orElseGet(() -> searched(free));
+    }
+
+    /** Empty if the verification finds a run against the condition. */
+    private Optional<DerivedCondition> restored(StoredCondition known, Map<StoredCondition.Run, Trace> executed) {
+        List<Inequality> condition = known.condition();
+        Report report = isSelection ? verifiedSelection(condition) : verifiedWhole(condition);
+        if (!unsafeRuns(report).isEmpty()) {
+            return Optional.empty();
+        }
+        demanding.addAll(known.demanding());
+        runs = known.runs();
+        lastRun = known.lastRun().map(executed::get);
+        List<DerivedCondition.Part> parts = IntStream.range(0, condition.size())
+                .mapToObj(i -> new DerivedCondition.Part(
+                        text(condition.get(i)), known.runsIfWeakened().get(i).map(executed::get)))
+                .toList();
+        return Optional.of(result(parts, statements(condition), Optional.of(report), Optional.empty()));
+    }
+
+    private void keep(List<Inequality> condition, List<DerivedCondition.Part> parts) {
+        Function<Trace, StoredCondition.Run> text = run -> StoredCondition.Run.of(run, protocol);
+        try {
+            stored.keep(new StoredCondition(
+                    condition,
+                    parts.stream().map(it -> it.tooWeak().map(text)).toList(),
+                    List.copyOf(demanding),
+                    runs,
+                    lastRun.map(text)));
+        } catch (IllegalArgumentException | ProtocolException e) {
+            // the format has no text for some value, so the condition is searched each time
+            return;
+        }
+    }
+
+    private DerivedCondition searched(Protocol<P> free) {
         ConditionProposer proposer = new ConditionProposer(form, grid.points());
         RoundSystem system = reader.read(free).orElseThrow();
         Optional<DerivedCondition> derived = Optional.empty();
@@ -191,8 +241,9 @@ public final class ThresholdDerivation<P extends RoundProcess<?, ?>> {
                 verifications++;
                 found = unsafeRuns(report);
                 if (found.isEmpty()) {
-                    return Optional.of(result(
-                            parts(condition, search), statements(condition), Optional.of(report), Optional.empty()));
+                    List<DerivedCondition.Part> parts = parts(condition, search);
+                    keep(condition, parts);
+                    return Optional.of(result(parts, statements(condition), Optional.of(report), Optional.empty()));
                 }
             }
             found.forEach(run -> exclude(run, proposer));

@@ -24,7 +24,10 @@ import dev.earshot.verifier.refute.blocks.OneStepWithLiars;
 import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +86,37 @@ class ThresholdDerivationTest {
                 }
             }
         }
+    }
+
+    @Test
+    void a_repeat_takes_the_condition_and_its_runs_from_the_store() {
+        ProofStore store = ProofStore.inMemory();
+        List<String> tasks = new CopyOnWriteArrayList<>();
+        Supplier<DerivedCondition> derivation = () -> new ThresholdDerivation<>(
+                        Protocol.of(Unguarded.class, Map.of("q1", 3, "q2", 3)),
+                        Set.of(),
+                        Options.usual(),
+                        (done, total, task) -> tasks.add(task),
+                        Reader.create(),
+                        store)
+                .derive();
+        String excluded = "a run under a condition that is too liberal";
+
+        DerivedCondition first = derivation.get();
+        assertThat(tasks).contains(excluded);
+        tasks.clear();
+        DerivedCondition again = derivation.get();
+
+        assertThat(tasks).doesNotContain(excluded);
+        assertThat(again.statements()).isNotEmpty().isEqualTo(first.statements());
+        assertThat(again.runs()).isEqualTo(first.runs());
+        assertThat(tables(again)).isEqualTo(tables(first));
+    }
+
+    private static List<String> tables(DerivedCondition derived) {
+        return derived.inequalities().stream()
+                .map(part -> part.tooWeak().orElseThrow().table())
+                .toList();
     }
 
     private static void assertDerived(Protocol<?> protocol, String inequality) {
