@@ -23,6 +23,7 @@ import dev.earshot.verifier.report.JsonTrees.JsonNode;
 import dev.earshot.verifier.report.JsonTrees.ObjectNode;
 import dev.earshot.verifier.verdict.DerivedRounds;
 import dev.earshot.verifier.verdict.Diagnosis;
+import dev.earshot.verifier.verdict.Premise;
 import dev.earshot.verifier.verdict.TerminationAnswers;
 import dev.earshot.verifier.verdict.TerminationDiagnosis;
 import java.util.ArrayList;
@@ -170,13 +171,7 @@ final class JsonReport {
         node.set("where", place(claim.where(), reports.sources()));
         node.put("holdsIf", claim.holdsIf());
         node.put("limitedTo", ClaimAccounting.rounds(report, claim));
-        node.set(
-                "scope",
-                JsonTrees.array(
-                        claim.scope().premises(),
-                        premise -> JsonTrees.object()
-                                .put("kind", premise.kind().id())
-                                .put("text", premise.text())));
+        node.set("scope", JsonTrees.array(claim.scope().premises(), JsonReport::premise));
         ObjectNode verdict = verdict(claim.verdict(), reports.sources());
         claim.diagnosis().ifPresent(diagnosis -> verdict.set("diagnosis", diagnosis(diagnosis)));
         node.set("verdict", verdict);
@@ -277,6 +272,15 @@ final class JsonReport {
             node.set("falseParts", JsonTrees.array(VerdictKind.parts(verdict), part -> falsePart(part, sources)));
         }
         return node;
+    }
+
+    /** A reader of this version knows all its kinds, so changing outputs are a constraint with a further field. */
+    private static ObjectNode premise(Premise premise) {
+        boolean isOfOutputs = premise.kind() == Premise.Kind.CHANGING_OUTPUTS;
+        ObjectNode node = JsonTrees.object()
+                .put("kind", (isOfOutputs ? Premise.Kind.CONSTRAINT : premise.kind()).id())
+                .put("text", premise.text());
+        return isOfOutputs ? node.put("changingOutputs", true) : node;
     }
 
     private static ObjectNode diagnosis(Diagnosis diagnosis) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.verdict.Premise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,29 @@ class JsonReportTest {
                 tree(Samples.holding(), Samples.failing(), Samples.refused(), Samples.claimless(), Samples.nasty());
 
         assertThat(Schemas.problems(Schemas.ours(), all)).isEmpty();
+    }
+
+    @Tag("medium")
+    @Test
+    void every_kind_of_premise_is_one_that_the_last_release_lists() throws IOException {
+        JsonNode released =
+                Schemas.tree(Files.readString(Path.of("../cli/src/test/resources/releases/0.10.0/report.schema.json")));
+        for (Premise.Kind kind : Premise.Kind.values()) {
+            JsonNode report = tree(Samples.report(
+                    "Vote",
+                    List.of(),
+                    List.of(TerminalReportTest.proved("ends", "termination", new Premise(kind, "it"))),
+                    List.of()));
+
+            assertThat(Schemas.problems(
+                            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                                    .getSchema(released),
+                            report))
+                    .as("%s", kind)
+                    .isEmpty();
+            assertThat(Schemas.problems(Schemas.ours(), report)).as("%s", kind).isEmpty();
+            assertThat(report.findValues("changingOutputs")).hasSize(kind == Premise.Kind.CHANGING_OUTPUTS ? 1 : 0);
+        }
     }
 
     @Test

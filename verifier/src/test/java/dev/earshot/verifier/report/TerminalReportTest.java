@@ -20,7 +20,7 @@ class TerminalReportTest {
                 + ClosingSentence.of(report).map(sentence -> sentence + "\n").orElse("");
     }
 
-    private static ClaimReport proved(String name, String kind, Premise... premises) {
+    static ClaimReport proved(String name, String kind, Premise... premises) {
         VerdictScope scope = new VerdictScope(List.of(premises));
         Verdict verdict = new Verdict.Proved(scope.constraints());
         ObligationReport goal = new ObligationReport("goal", Samples.at(1), verdict, 1, Duration.ZERO, false);
