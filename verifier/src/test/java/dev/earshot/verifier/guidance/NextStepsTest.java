@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.MajorityClaim;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyPriceVote;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
 import java.io.IOException;
 import java.util.List;
@@ -67,6 +71,96 @@ class NextStepsTest {
         }
     }
 
+    /** The first process holds a lock, and loses it later than any search looks. */
+    static final class LateLoss extends RoundProcess<Integer, Boolean> {
+        boolean holds;
+
+        @Override
+        protected void init(Integer input) {
+            holds = position() == 0;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Wait());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return holds ? Optional.of(true) : Optional.empty();
+        }
+
+        final class Wait extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                holds &= phase() < 1_000_000;
+            }
+        }
+    }
+
+    /** A process has a result without any message, later than any search looks. */
+    static final class LateResult extends RoundProcess<Integer, Boolean> {
+        boolean expired;
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Wait());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return expired ? Optional.of(true) : Optional.empty();
+        }
+
+        final class Wait extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                expired |= phase() >= 1_000_000;
+            }
+        }
+    }
+
+    /** OneThirdRule. */
+    static final class Thirds extends DecidingProcess<Integer, Integer> {
+        Integer x = 0;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Vote());
+        }
+
+        final class Vote extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (3 * in.size() > 2 * n()) {
+                    x = in.smallestMostOften();
+                    if (3 * in.countOf(x) > 2 * n()) {
+                        decide(x);
+                    }
+                }
+            }
+        }
+    }
+
     private static final String ONE_HOLDER =
             "spec.invariant(\"one holder\", g -> g.forAll(p -> g.forAll(q -> !p.holds || !q.holds || p == q)));";
     private static final String FEW_SHOWN = "spec.invariant(\"few shown\", g -> g.forAll(p -> p.shown <= g.n()));";
@@ -100,6 +194,7 @@ class NextStepsTest {
                         "no telling", ToyPriceVote.class, LIMIT, ToyPriceVote.LIMIT, "(spec[.]forbid\\w+[(][)])"),
                 Kind.appending("an exemption", ToyPriceVote.class, LIMIT, ToyPriceVote.LIMIT, "(spec[.]allow.*?[)])"),
                 Kind.appending("a witness", Poll.class, "Poll.seats(spec);", "no gaps", "(spec[.]proof.*);"),
+                Kind.appending("an inferred invariant", adopt, FEW_SHOWN, "few shown", "(?s)(spec[.]invariant[(].*);"),
                 new Kind(
                         "a property as an invariant",
                         adopt,
@@ -130,14 +225,61 @@ class NextStepsTest {
     @MethodSource("kinds")
     void the_claim_is_proved_once_the_advice_is_followed(Kind kind) throws IOException {
         ClaimReport open = verified(kind.type(), kind.stated(), kind.claim());
-        Matcher java = Pattern.compile(kind.java()).matcher(advice(open));
 
-        assertThat(java.find()).as(advice(open)).isTrue();
-        String followed = kind.edit().apply(kind.stated(), java.group(1));
+        String followed = kind.edit().apply(kind.stated(), javaIn(advice(open), kind.java()));
 
         assertThat(verified(kind.type(), followed, kind.claim()).verdict())
                 .as(followed)
                 .isInstanceOf(Verdict.Proved.class);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_advised_irrevocability_shows_the_step_in_which_an_output_changes() throws IOException {
+        String java = javaIn(advice(verified(LateLoss.class, ONE_HOLDER, "one holder")), "(spec[.]step.*?[)][)])");
+
+        assertThat(verified(LateLoss.class, ONE_HOLDER + java + ";", "irrevocability")
+                        .verdict())
+                .isInstanceOfAny(Verdict.NotInductive.class, Verdict.Refuted.class);
+    }
+
+    @Tag("heavy")
+    @Test
+    void nothing_is_open_without_the_claim_on_majorities_that_is_to_be_removed() throws IOException {
+        String stated = "spec.invariant(\"no result at first\", g -> g.phase() > 0 || g.none(p -> p.expired));"
+                + "spec.decidesByMajority();";
+
+        String advice = advice(verified(LateResult.class, stated, MajorityClaim.NAME));
+        String followed = stated.replace(javaIn(advice, "remove (spec[.]\\w+[(][)])") + ";", "");
+
+        assertThat(report(ToyBudget.verifier(), LateResult.class, followed).exitCode())
+                .isZero();
+    }
+
+    @Tag("heavy")
+    @Test
+    void derived_good_rounds_and_their_crashes_are_proved_as_they_are_printed() throws IOException {
+        String stated = "Consensus.claim(spec, p -> p.x); spec.invariant(\"backed\", g -> g.forAll(p -> !p.decided()"
+                + " || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));";
+        Report unclaimed = ToyBudget.verifier().deriving().verify(Protocol.of(Thirds::new, spec -> {
+            Consensus.claim(spec, p -> p.x);
+            spec.invariant(
+                    "backed",
+                    g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));
+        }));
+        String java = unclaimed.details().terminations().derived().get(0).java();
+
+        Report claimed = report(ToyBudget.verifier(), Thirds.class, stated + java);
+
+        assertThat(java).contains(".tolerates(\"fewer than n/3\")");
+        assertThat(claimed.claims()).hasSize(unclaimed.claims().size() + 2);
+        assertThat(claimed.exitCode()).isZero();
+    }
+
+    private static String javaIn(String advice, String pattern) {
+        Matcher java = Pattern.compile(pattern).matcher(advice);
+        assertThat(java.find()).as(advice).isTrue();
+        return java.group(1);
     }
 
     @Tag("medium")
@@ -181,13 +323,21 @@ class NextStepsTest {
     }
 
     private static ClaimReport verified(Class<?> type, String statements, String claim) throws IOException {
+        return claim(report(ToyBudget.verifier(), type, statements), claim);
+    }
+
+    private static Report report(Verifier verifier, Class<?> type, String statements) throws IOException {
         try (Pasted pasted = new Pasted(type)) {
             pasted.importing(Consensus.class);
-            Report report = ToyBudget.verifier().verify(pasted.protocol(Map.of(), name -> false, List.of(statements)));
-            return report.claims().stream()
-                    .filter(it -> it.name().equals(claim))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError(report.refusals()));
+            pasted.importing(PerRound.class);
+            return verifier.verify(pasted.protocol(Map.of(), name -> false, List.of(statements)));
         }
+    }
+
+    private static ClaimReport claim(Report report, String claim) {
+        return report.claims().stream()
+                .filter(it -> it.name().equals(claim))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(report.refusals()));
     }
 }
