@@ -43,7 +43,7 @@ class ExplainCommandTest {
         Ran ran = Ran.in(folder, "explain", "OneThirdRule", "--late", "--no-infer");
 
         assertThat(ran.out())
-                .contains("Vote: UNKNOWN, no proof of \"Vote keeps: a decision has two thirds behind it\"");
+                .contains("Vote: UNKNOWN, no proof of \"a decision has two thirds behind it\" after round Vote");
         assertThat(ran.exit()).isEqualTo(2);
     }
 

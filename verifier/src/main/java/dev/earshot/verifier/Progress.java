@@ -86,6 +86,7 @@ public interface Progress {
     /**
      * The search for invariants works on this obligation, until the next call or {@link #searched}.
      *
+     * @param obligation in words
      * @param percentLeft of the verification's budget, whenever it is asked
      *
      * @hidden
@@ -125,7 +126,7 @@ public interface Progress {
      * The search for invariants has given up a goal in its first pass. It tries the other claims briefly, and a second pass
      * may still close the goal.
      *
-     * @param goal the name of the first obligation that is open
+     * @param goal the first obligation that is open, in words
      * @param step an executed counterexample to it
      * @param unrelated the fields that play no part in that step
      * @param advice why the search has ended, and what the author can do
@@ -146,7 +147,7 @@ public interface Progress {
     /**
      * A goal does not follow from the invariants so far. The verification goes on, and may still prove or refute it.
      *
-     * @param goal the name of the obligation
+     * @param goal the obligation, in words
      * @param step an executed counterexample to it
      * @param unrelated the fields that play no part in that step
      * @param advice how far the search is, and what the author can do

@@ -26,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ofComputedResults the claims that the author has excepted from told results
  * @param leftOut the code whose claims the specification leaves out
  * @param nothingClaimed what to tell an author who claims nothing
+ * @param obligationWords by the name of an obligation, what it is about
  * @hidden
  */
 @Internal
@@ -42,7 +43,13 @@ public record ReportDetails(
         String nothingClaimed,
         Optional<InferenceSummary> inferred,
         List<LivenessRequirements> liveness,
-        TerminationAnswers terminations) {
+        TerminationAnswers terminations,
+        Map<String, String> obligationWords) {
+    /** What the obligation is about, for a summary. One that is no formula has a name in words. */
+    public String words(Report.ObligationReport obligation) {
+        return obligationWords.getOrDefault(obligation.name(), obligation.name());
+    }
+
     /** The details of a verification of the protocol. */
     public static ReportDetails of(
             Protocol<?> protocol,
@@ -50,7 +57,8 @@ public record ReportDetails(
             ReportNotes notes,
             Optional<InferenceSummary> inferred,
             List<LivenessRequirements> liveness,
-            TerminationAnswers terminations) {
+            TerminationAnswers terminations,
+            Map<String, String> obligationWords) {
         List<ClaimStatusTable.Entry> stated =
                 ClaimStatusTable.of(protocol.spec()).entries();
         Map<String, String> rounds =
@@ -72,6 +80,7 @@ public record ReportDetails(
                 nothingClaimed,
                 inferred,
                 List.copyOf(liveness),
-                terminations);
+                terminations,
+                Map.copyOf(obligationWords));
     }
 }

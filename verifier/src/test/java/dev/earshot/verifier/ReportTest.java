@@ -95,7 +95,13 @@ class ReportTest {
                 List.of(),
                 ClaimAccounting.claims(protocol, asked, verdicts),
                 ReportDetails.of(
-                        protocol, asked, ReportNotes.NONE, Optional.empty(), List.of(), TerminationAnswers.NONE));
+                        protocol,
+                        asked,
+                        ReportNotes.NONE,
+                        Optional.empty(),
+                        List.of(),
+                        TerminationAnswers.NONE,
+                        Map.of()));
     }
 
     private static Report report(List<Refusal> refusals, List<ClaimReport> claims, ReportDetails details) {

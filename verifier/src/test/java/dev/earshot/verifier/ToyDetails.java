@@ -38,6 +38,7 @@ public final class ToyDetails {
                 "NOTHING CLAIMED  Silent has no claims, so nothing was verified; give dev.earshot.specs.toy.ToyOneThirdRule a nested Specification",
                 Optional.empty(),
                 List.of(),
-                TerminationAnswers.NONE);
+                TerminationAnswers.NONE,
+                Map.of());
     }
 }

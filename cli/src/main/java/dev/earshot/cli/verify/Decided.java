@@ -48,7 +48,7 @@ public final class Decided implements AutoCloseable {
     /** By claim, the runs that are not on stdout, the first one first. */
     private final Map<String, Trace> runs = new LinkedHashMap<>();
 
-    private Optional<ObligationReport> notInductive = Optional.empty();
+    private Optional<Map.Entry<String, ObligationReport>> notInductive = Optional.empty();
     private boolean isInferring;
     /** The claim whose run is on stdout. */
     private Optional<String> printed = Optional.empty();
@@ -167,7 +167,7 @@ public final class Decided implements AutoCloseable {
             return;
         }
         if (!isInferring && notInductive.isEmpty() && decided.verdict() instanceof Verdict.NotInductive) {
-            notInductive = Optional.of(decided);
+            notInductive = Optional.of(Map.entry(claim, decided));
         }
         open.compute(decided.name(), (name, was) -> decided.verdict().isGood() ? null : claim);
         // only the cross-checks make a proof count, so an interruption names no closed obligation
@@ -175,8 +175,7 @@ public final class Decided implements AutoCloseable {
                 decided.name(),
                 decided.verdict().isGood()
                         ? ""
-                        : "  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where()
-                                + "\n");
+                        : "  " + decided.verdict().strength() + "   " + claim + "   " + decided.where() + "\n");
         if (file == null) {
             return;
         }
@@ -248,8 +247,11 @@ public final class Decided implements AutoCloseable {
                 + notInductive
                         // the lemmas may exclude its state
                         .filter(any -> !inferred.hasLemmas())
-                        .map(it -> "without inference " + it.verdict().strength() + "   " + it.name() + "   "
-                                + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step())
+                        .map(it -> "without inference "
+                                + it.getValue().verdict().strength() + "   " + it.getKey() + "   "
+                                + it.getValue().where() + "\n"
+                                + RunTable.of(
+                                        ((Verdict.NotInductive) it.getValue().verdict()).step())
                                 + "  this step may start in an unreachable state, so it need not be a bug\n")
                         .orElse("")
                 + "  next: state the algorithm's main invariant, so that less has to be inferred;"

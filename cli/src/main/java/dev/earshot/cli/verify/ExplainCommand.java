@@ -13,6 +13,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.store.ProofStore;
@@ -98,17 +99,22 @@ public final class ExplainCommand extends Question {
         try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
             InferenceSettings settings = inference.settings(console);
             ProofStore store = VerifyCommand.store(console);
-            Verifier verifier = settings.appliedTo(new Verifier(Options.usual(), progress::at, reader, store));
+            Verifier verifier = settings.appliedTo(new Verifier(Options.usual(), counting(progress), reader, store));
             ExplainSweepVerdicts verdicts = new ExplainSweepVerdicts(protocol, claims, verifier);
             if (weaken || guards || late) {
                 return verdicts.explained(varied(protocol, reader, store, verifier, settings, progress));
             }
             // the verification comes first, with all its cross-checks, unless there are only refusals to tell
             Reasons reasons = reader.read(protocol).system().isEmpty()
-                    ? Reasons.of(reader, protocol, Options.usual(), progress::at)
-                    : Reasons.after(verdicts.asWritten(), reader, protocol, Options.usual(), progress::at, store);
+                    ? Reasons.of(reader, protocol, Options.usual(), counting(progress))
+                    : Reasons.after(verdicts.asWritten(), reader, protocol, Options.usual(), counting(progress), store);
             return verdicts.explained(answer(protocol, reasons));
         }
+    }
+
+    /** The names of the prover's tasks are not the author's. */
+    private static Progress counting(ProgressBar progress) {
+        return (done, total, task) -> progress.at(done, total, "tasks");
     }
 
     private Answer varied(

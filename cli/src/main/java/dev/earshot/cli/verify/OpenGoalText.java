@@ -31,7 +31,7 @@ record OpenGoalText(String goal, Optional<Trace> step, Start start, Set<String> 
 
     /** The goal, and how to see its step. */
     String line() {
-        return "still looking for a proof of \"" + goal + '"' + (step.isPresent() ? "; Ctrl-C shows what is open" : "");
+        return "still looking for a proof of " + goal + (step.isPresent() ? "; Ctrl-C shows what is open" : "");
     }
 
     /** The goal with its step and the advice. */
@@ -39,6 +39,6 @@ record OpenGoalText(String goal, Optional<Trace> step, Start start, Set<String> 
         String shown = step.map(it ->
                         "  " + start.heading + "\n" + RunStory.of(it) + RunTable.without(unrelated, it, tableWidth))
                 .orElse("");
-        return "the open goal is \"" + goal + "\"\n" + shown + "  " + advice;
+        return "the open goal is " + goal + "\n" + shown + "  " + advice;
     }
 }

@@ -143,16 +143,15 @@ class DecidedTest {
     @Test
     void inference_without_a_lemma_leaves_a_counterexample_to_induction() {
         assertThat(interruptedAfter(progress -> {}))
-                .contains(
-                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed", "an unreachable state");
+                .contains("without inference NOT INDUCTIVE n=1   claimed", "an unreachable state");
     }
 
     @Test
     void an_inference_that_has_given_up_a_goal_leaves_that_goal() {
-        assertThat(interruptedAfter(
-                        progress -> progress.gaveUp("Vote keeps: claimed", Optional.empty(), Set.of(), "state one")))
+        assertThat(interruptedAfter(progress ->
+                        progress.gaveUp("\"claimed\" after round Vote", Optional.empty(), Set.of(), "state one")))
                 .endsWith("""
-                        so far   OneThirdRule: inference has no proof yet; the open goal is "Vote keeps: claimed"
+                        so far   OneThirdRule: inference has no proof yet; the open goal is "claimed" after round Vote
                           state one
                         """);
     }
@@ -175,9 +174,12 @@ class DecidedTest {
                 VerifyProgress progress =
                         new VerifyProgress(console, protocol, decided, Optional.empty(), Optional.empty(), false)) {
             progress.stillOpen(
-                    "Vote keeps: claimed", Optional.of(Trace.execute(protocol, schedule, "")), Set.of(), "state one");
+                    "\"claimed\" after round Vote",
+                    Optional.of(Trace.execute(protocol, schedule, "")),
+                    Set.of(),
+                    "state one");
             assertThat(bytes.toString(UTF_8))
-                    .contains("still looking for a proof of \"Vote keeps: claimed\"; Ctrl-C shows what is open")
+                    .contains("still looking for a proof of \"claimed\" after round Vote; Ctrl-C shows what is open")
                     .doesNotContain("1 Vote", "state one");
 
             decided.tell();
@@ -212,7 +214,7 @@ class DecidedTest {
     @Test
     void a_step_that_earlier_rounds_may_exclude_is_not_said_to_break_the_goal() {
         assertThat(said((progress, step) ->
-                        progress.openInLastRound("Vote keeps: claimed", step, Set.of(), "state one")))
+                        progress.openInLastRound("\"claimed\" after round Vote", step, Set.of(), "state one")))
                 .containsSubsequence(
                         "Ctrl-C shows what is open",
                         "^C",
@@ -224,7 +226,7 @@ class DecidedTest {
     @Test
     void inference_has_failed_only_once_its_second_pass_has() {
         assertThat(said((progress, step) -> {
-                    progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+                    progress.gaveUp("\"claimed\" after round Vote", Optional.of(step), Set.of(), "state one");
                     progress.inferringByRounds();
                     progress.searchingLongRuns();
                 }))
@@ -235,19 +237,19 @@ class DecidedTest {
     @Test
     void a_second_pass_that_proves_everything_leaves_no_open_goal() {
         String said = said((progress, step) -> {
-            progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+            progress.gaveUp("\"claimed\" after round Vote", Optional.of(step), Set.of(), "state one");
             progress.inferringByRounds();
             progress.allDecided(List.of());
         });
 
-        assertThat(said).containsOnlyOnce("Vote keeps: claimed").doesNotContain("has failed");
+        assertThat(said).containsOnlyOnce("\"claimed\" after round Vote").doesNotContain("has failed");
     }
 
     @Test
     void an_open_goal_is_named_once() {
         assertThat(said((progress, step) -> {
-                    progress.stillOpen("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
-                    progress.gaveUp("Vote keeps: claimed", Optional.of(step), Set.of(), "state one");
+                    progress.stillOpen("\"claimed\" after round Vote", Optional.of(step), Set.of(), "state one");
+                    progress.gaveUp("\"claimed\" after round Vote", Optional.of(step), Set.of(), "state one");
                 }))
                 .containsOnlyOnce("still looking for a proof");
     }
@@ -308,7 +310,7 @@ class DecidedTest {
         try (Decided decided = new Decided(console, null);
                 VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
             progress.stillOpen(
-                    "Vote keeps: claimed",
+                    "\"claimed\" after round Vote",
                     Optional.of(Trace.execute(protocol, schedule, "claimed")),
                     Set.of(),
                     "state one");
@@ -328,7 +330,7 @@ class DecidedTest {
                 VerifyProgress progress =
                         new VerifyProgress(console, Protocol.of(OneThirdRule<Integer>::new), decided)) {
             progress.inferring();
-            progress.resisting("Vote keeps: locked", () -> 40);
+            progress.resisting("\"locked\" after round Vote", () -> 40);
             nanos.set(6_000_000_000L);
             progress.still();
             progress.attempting(Optional.of("ts <= phase"));
@@ -339,9 +341,9 @@ class DecidedTest {
         }
 
         assertThat(bytes.toString(UTF_8))
-                .contains("6 s, 40 % of the budget left for \"Vote keeps: locked\"")
+                .contains("6 s, 40 % of the budget left for \"locked\" after round Vote")
                 .contains("12 s, a long attempt to prove \"ts <= phase\"")
-                .contains("inference stopped with 40 % of the budget left for \"Vote keeps: locked\"\n");
+                .contains("inference stopped with 40 % of the budget left for \"locked\" after round Vote\n");
     }
 
     @Test

@@ -45,11 +45,11 @@ class VerifyProgressTest {
 
     @Tag("medium")
     @Test
-    void an_open_obligation_is_named() {
+    void an_open_obligation_is_located() {
         assertThat(soFar(Options.usual(), false))
                 .singleElement()
                 .asString()
-                .matches("so far   Voting: 1 of 2 obligations open, such as \"at the start of Vote: claimed\" at"
+                .matches("so far   Voting: 1 of 2 obligations open, such as one at"
                         + " VerifyProgressTest.java:\\d+; the checks go on");
     }
 

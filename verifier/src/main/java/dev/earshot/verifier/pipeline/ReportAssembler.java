@@ -20,6 +20,7 @@ import dev.earshot.verifier.pipeline.advice.SpecificationNotes;
 import dev.earshot.verifier.pipeline.crosscheck.CheckResults;
 import dev.earshot.verifier.pipeline.crosscheck.RequiredCheck;
 import dev.earshot.verifier.pipeline.proof.InferredLemmas;
+import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.runs.RefusedCodeSearch;
 import dev.earshot.verifier.pipeline.search.ProofAttempt;
 import dev.earshot.verifier.pipeline.search.ProofModel;
@@ -29,6 +30,8 @@ import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.pipeline.verdicts.ClaimNames;
 import dev.earshot.verifier.pipeline.verdicts.ProofGate.FinalVerdicts;
+import dev.earshot.verifier.prove.obligation.ObligationWords;
+import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.DisjointQuorums;
@@ -44,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Puts the report of one verification together. It changes no verdict.
@@ -104,7 +108,8 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                         ReportNotes.of(List.of(searched.note())),
                         Optional.empty(),
                         List.of(),
-                        TerminationAnswers.NONE));
+                        TerminationAnswers.NONE,
+                        Map.of()));
     }
 
     /**
@@ -152,7 +157,19 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
                 environment(),
                 checks.coverage().secondOpinion(),
                 Duration.ofNanos(System.nanoTime() - start),
-                ReportDetails.of(protocol, asked, notes, inferred(proofs, system, unexamined), liveness, terminations));
+                ReportDetails.of(
+                        protocol,
+                        asked,
+                        notes,
+                        inferred(proofs, system, unexamined),
+                        liveness,
+                        terminations,
+                        words(proofs.problem())));
+    }
+
+    private static Map<String, String> words(ProofProblem<?> problem) {
+        return problem.obligations().stream()
+                .collect(Collectors.toMap(ProofObligation::name, it -> ObligationWords.of(it, problem.system())));
     }
 
     private List<Report.RoundReport> rounds(RoundSystem system) {

@@ -28,6 +28,7 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import dev.earshot.verifier.prove.obligation.ComposedPhase;
+import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.Premises;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -236,7 +237,7 @@ public final class Lateness {
             progress.at(round.index(), session.model().rounds().size(), round.name());
             late.add(round);
             LateProof proof = new LateProof(session, late);
-            Optional<String> obstacle = proof.obstacle().map(name -> "no proof of \"" + name + "\"");
+            Optional<String> obstacle = proof.obstacle().map(goal -> "no proof of " + goal);
             obstacles.add(obstacle);
             if (obstacle.isPresent()) {
                 late.remove(round);
@@ -311,12 +312,12 @@ public final class Lateness {
             }
         }
 
-        /** The name of the first thing that is not proved. */
+        /** The first thing that is not proved, in words. */
         Optional<String> obstacle() {
             for (RoundRelation round : late) {
                 Sequent stillSends = messages(round).stillSends();
                 if (!isProved(stillSends)) {
-                    return Optional.of(stillSends.name());
+                    return Optional.of('"' + stillSends.name() + '"');
                 }
             }
             return session.proofObligations().stream()
@@ -329,7 +330,7 @@ public final class Lateness {
                                     isProved(way, session.model().rounds().get(each.round()), true)))
                     .filter(each -> !isProvedWithEarlierRounds(each))
                     .findFirst()
-                    .map(ProofObligation::name);
+                    .map(each -> ObligationWords.of(each, session.model()));
         }
 
         /** Each round of the phase up to that of the obligation is late or not, as it is in its own obligations. */

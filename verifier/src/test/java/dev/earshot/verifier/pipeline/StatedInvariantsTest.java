@@ -133,7 +133,7 @@ class StatedInvariantsTest {
         verifier.verify(third(spec -> {}));
 
         assertThat(steps).singleElement().satisfies(step -> {
-            assertThat(step.goal()).isEqualTo("Pass keeps: third");
+            assertThat(step.goal()).isEqualTo("\"third\" after round Pass");
             assertThat(step.rounds()).isEqualTo(2);
             assertThat(step.table())
                     .contains("first=-", "second=-", "third=-", "fields that play no part: isLonely")
@@ -141,7 +141,7 @@ class StatedInvariantsTest {
             assertThat(step.advice()).contains(".after(Chain.Pass.class)");
         });
         assertThat(ofLastRound).isEmpty();
-        assertThat(named).containsExactly("Pass keeps: third");
+        assertThat(named).containsExactly("\"third\" after round Pass");
     }
 
     @Test
@@ -184,7 +184,7 @@ class StatedInvariantsTest {
 
         assertThat(steps)
                 .singleElement()
-                .satisfies(step -> assertThat(step.goal()).startsWith("Copy is defined"));
+                .satisfies(step -> assertThat(step.goal()).startsWith("no exception at StatedInvariantsTest.java"));
     }
 
     @Test
@@ -200,7 +200,7 @@ class StatedInvariantsTest {
             assertThat(step.rounds()).isEqualTo(1);
             assertThat(step.advice()).contains("no short proof", ".after(Chain.Take.class)");
         });
-        assertThat(ofLastRound).containsExactly("Pass keeps: third");
+        assertThat(ofLastRound).containsExactly("\"third\" after round Pass");
         assertThat(Reports.of(List.of(report)).text())
                 .contains("no counterexample to induction with few values up to n=3");
     }
@@ -210,8 +210,12 @@ class StatedInvariantsTest {
         // only a group that nobody searches has a counterexample
         verifier.verify(third(spec -> spec.invariant("few", g -> g.count(p -> p.first > 0) < 200)));
 
-        assertThat(named).containsExactly("short proof: Take keeps: few", "Take keeps: few", "Pass keeps: third");
-        assertThat(steps).map(ShownStep::goal).containsExactly("Pass keeps: third");
+        assertThat(named)
+                .containsExactly(
+                        "short proof: \"few\" after round Take",
+                        "\"few\" after round Take",
+                        "\"third\" after round Pass");
+        assertThat(steps).map(ShownStep::goal).containsExactly("\"third\" after round Pass");
     }
 
     @Test

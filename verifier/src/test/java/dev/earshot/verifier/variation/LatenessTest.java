@@ -213,8 +213,8 @@ class LatenessTest {
                 List.of(g -> g.none(p -> p.isBehind), g -> g.none(p -> p.hasTurned), g -> g.none(p -> p.isOld));
 
         assertThat(claims)
-                .allSatisfy(claim ->
-                        assertThat(keeping(Echoing::new, claim).obstacle()).contains("no proof of \"Echo keeps: it\""));
+                .allSatisfy(claim -> assertThat(keeping(Echoing::new, claim).obstacle())
+                        .contains("no proof of \"it\" after round Echo"));
     }
 
     @Test
@@ -228,7 +228,7 @@ class LatenessTest {
         List<OfRound> found =
                 late(Echoing::new, spec -> spec.invariant("it", (init, now) -> init.forAll(p -> p.risen)));
 
-        assertThat(found.get(0).obstacle()).contains("no proof of \"initially: it\"");
+        assertThat(found.get(0).obstacle()).contains("no proof of \"it\" after init");
     }
 
     @Tag("medium")
@@ -238,7 +238,7 @@ class LatenessTest {
 
         assertThat(found)
                 .extracting(OfRound::obstacle)
-                .containsExactly(Optional.of("no proof of \"First keeps: it\""), Optional.empty());
+                .containsExactly(Optional.of("no proof of \"it\" after round First"), Optional.empty());
     }
 
     @Tag("medium")
@@ -249,7 +249,7 @@ class LatenessTest {
                 .containsExactly(Optional.empty(), Optional.empty());
         assertThat(late(Showing::new, spec -> spec.invariant("it", g -> g.none(p -> p.showsOld))))
                 .extracting(OfRound::obstacle)
-                .containsExactly(Optional.of("no proof of \"Show keeps: it\""), Optional.empty());
+                .containsExactly(Optional.of("no proof of \"it\" after round Show"), Optional.empty());
     }
 
     @Tag("medium")
@@ -261,7 +261,8 @@ class LatenessTest {
                 || q.decision().isSubsetOf(p.decision())));
 
         assertThat(keeping(() -> new Joining(1), comparable).obstacle()).isEmpty();
-        assertThat(keeping(() -> new Joining(0), comparable).obstacle()).contains("no proof of \"Join keeps: it\"");
+        assertThat(keeping(() -> new Joining(0), comparable).obstacle())
+                .contains("no proof of \"it\" after round Join");
     }
 
     @Test
@@ -271,7 +272,7 @@ class LatenessTest {
             spec.invariant("it", g -> g.none(p -> p.isOld));
         });
 
-        assertThat(found.get(0).obstacle()).contains("no proof of \"Echo keeps: it\"");
+        assertThat(found.get(0).obstacle()).contains("no proof of \"it\" after round Echo");
     }
 
     @Test
@@ -293,7 +294,7 @@ class LatenessTest {
         List<OfRound> found =
                 late(() -> new Joining(1), spec -> spec.step("it", (before, after) -> before.none(p -> p.decided())));
 
-        assertThat(found.get(0).obstacle()).contains("no proof of \"across Join: it\"");
+        assertThat(found.get(0).obstacle()).contains("no proof of \"it\" in round Join");
     }
 
     abstract static class Flagged extends DecidingProcess<Boolean, Boolean> {
@@ -351,7 +352,7 @@ class LatenessTest {
                         .rounds()
                         .get(0)
                         .obstacle())
-                .hasValue("no proof of \"Hear keeps: never both\"");
+                .hasValue("no proof of \"never both\" after round Hear");
     }
 
     static final class Falling extends DecidingProcess<Boolean, Boolean> {
@@ -558,7 +559,7 @@ class LatenessTest {
                 .isEmpty();
         assertThat(keeping(() -> new MapEchoing(false), g -> g.none(p -> p.isOld))
                         .obstacle())
-                .contains("no proof of \"Echo keeps: it\"");
+                .contains("no proof of \"it\" after round Echo");
         assertThat(keeping(() -> new MapEchoing(true), g -> g.none(p -> p.isAhead))
                         .obstacle()
                         .orElseThrow())

@@ -13,6 +13,7 @@ import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
+import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.HashSet;
@@ -49,7 +50,7 @@ final class FirstOpenStep {
         prover.firstWithoutOpeningProof(wanted(infers))
                 .filter(open ->
                         !isRefuted(prover, open) && !services.scheduler().isCancelled())
-                .ifPresent(open -> services.progress().shortProofFailed(open.name()));
+                .ifPresent(open -> services.progress().shortProofFailed(words(open)));
     }
 
     /** That the goals alone are not inductive is no news to an author who leaves the invariants to inference. */
@@ -95,7 +96,7 @@ final class FirstOpenStep {
             Optional<Step> step = step(prover, open, prover.composed(open), reason, otherwise);
             if (step.isPresent()) {
                 show(
-                        open.name(),
+                        words(open),
                         Optional.of(step.get().trace()),
                         step.get().unrelated(),
                         step.get().advice());
@@ -117,13 +118,13 @@ final class FirstOpenStep {
                     "the earlier rounds of the phase may exclude the first state, but no short proof shows that; ";
             step(prover, open, Optional.empty(), reason, otherwise)
                     .ifPresent(step -> tell(progress ->
-                            progress.openInLastRound(open.name(), step.trace(), step.unrelated(), step.advice())));
+                            progress.openInLastRound(words(open), step.trace(), step.unrelated(), step.advice())));
         } else {
             String small = prover.heldUpTo(open)
                     .map(n -> "it has no counterexample with few values up to n=" + n)
                     .orElse("no small counterexample was found");
             show(
-                    open.name(),
+                    words(open),
                     Optional.empty(),
                     Set.of(),
                     "its short proof has failed, and " + small + "; wait for longer attempts, or "
@@ -166,7 +167,7 @@ final class FirstOpenStep {
                 services.scheduler().prover(services.options().proving(), EFFORT),
                 problem.session().groups());
         show(
-                open.obligation().name(),
+                words(open.obligation()),
                 executed(open),
                 open.unrelatedFields(),
                 InvariantStrengthening.advice(
@@ -182,6 +183,10 @@ final class FirstOpenStep {
         } catch (RuntimeException | AssertionError e) {
             return Optional.empty();
         }
+    }
+
+    private String words(ProofObligation obligation) {
+        return ObligationWords.of(obligation, problem.system());
     }
 
     private void show(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {

@@ -7,6 +7,7 @@ import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.runs.RunSearches.Suspicion;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
+import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class InferenceProgress implements InvariantSearchListener {
     public void pursues(ProofObligation obligation, LongSupplier spent) {
         spentSoFar = spent;
         pursued = Optional.of(obligation);
-        services.progress().resisting(obligation.name(), services.budget()::percentLeft);
+        services.progress().resisting(ObligationWords.of(obligation, stated.system()), services.budget()::percentLeft);
     }
 
     @Override

@@ -57,7 +57,7 @@ class FailedInferenceTest {
                 .inferring(true)
                 .verify(Protocol.of(QueuedValues.class, Map.of()));
 
-        assertThat(told.events).containsExactly("Serve keeps: validity", "a step", ADVICE, "long searches");
+        assertThat(told.events).containsExactly("\"validity\" after round Serve", "a step", ADVICE, "long searches");
         assertThat(verdicts(last)).contains("PROVED for all n");
         assertThat(last.notes()).contains(ADVICE);
     }
@@ -106,7 +106,7 @@ class FailedInferenceTest {
                 .inferring(true)
                 .verify(Protocol.of(Lease::new, spec -> spec.property("never expired", g -> g.none(p -> p.expired))));
 
-        assertThat(told.events).startsWith("Tick keeps: never expired", "a step");
+        assertThat(told.events).startsWith("\"never expired\" after round Tick", "a step");
     }
 
     @Tag("medium")
@@ -141,7 +141,7 @@ class FailedInferenceTest {
                     spec.step("time passes", (before, after) -> after.forAll(p -> p.ticks >= before.at(p).ticks));
                 }));
 
-        assertThat(told.events).startsWith("Tick keeps: never expired");
+        assertThat(told.events).startsWith("\"never expired\" after round Tick");
         assertThat(report.claims())
                 .filteredOn(claim -> !claim.verdict().isGood())
                 .extracting(Report.ClaimReport::name)

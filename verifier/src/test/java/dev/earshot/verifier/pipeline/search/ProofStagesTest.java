@@ -151,7 +151,7 @@ class ProofStagesTest {
         Events events = new Events();
 
         assertThat(events.of(TOO_WEAK, true).exitCode()).isZero();
-        assertThat(events.all).startsWith("step: Raise keeps: never differed", "inference", "bounded check");
+        assertThat(events.all).startsWith("step: \"never differed\" after round Raise", "inference", "bounded check");
     }
 
     @Tag("medium")
@@ -160,7 +160,9 @@ class ProofStagesTest {
         Events events = new Events();
 
         assertThat(events.of(TOO_WEAK, false).exitCode()).isEqualTo(2);
-        assertThat(events.all).startsWith("step: Raise keeps: never differed").endsWith("bounded check");
+        assertThat(events.all)
+                .startsWith("step: \"never differed\" after round Raise")
+                .endsWith("bounded check");
     }
 
     @Tag("medium")
@@ -185,7 +187,7 @@ class ProofStagesTest {
 
         events.of(Protocol.of(Crowd::new, spec -> spec.invariant("few", g -> g.count(p -> p.heard > 0) < 200)), false);
 
-        assertThat(events.all).startsWith("no step: Count keeps: few");
+        assertThat(events.all).startsWith("no step: \"few\" after round Count");
     }
 
     @Tag("medium")
