@@ -1,6 +1,7 @@
 package dev.earshot.protocols.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
@@ -13,10 +14,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A harmless edit keeps the safety proof, within three times the effort, and the derived good rounds. No invariant is inferred. */
 class HarmlessEditsTest {
@@ -86,24 +91,51 @@ class HarmlessEditsTest {
         assertRefuted(everyday.stream().map(it -> it.with(SourceEdit.BUG)).toList());
     }
 
+    /** Each algorithm with its bound on crashes, and with each everyday form that it has, alone and among other edits. */
+    static Stream<Arguments> everydayForms() {
+        return Stream.of(
+                arguments(
+                        "OneThird",
+                        "tolerate fewer than n/3 crashes",
+                        List.of(
+                                Set.of(SourceEdit.STORED, SourceEdit.INTEGER),
+                                Set.of(SourceEdit.COORDINATED, SourceEdit.DIVIDE, SourceEdit.UNUSED))),
+                arguments(
+                        "LastVoting",
+                        "tolerate fewer than n/2 crashes",
+                        List.of(
+                                Set.of(SourceEdit.STORED),
+                                Set.of(SourceEdit.STORED, SourceEdit.OPTIONAL, SourceEdit.REORDER))),
+                arguments(
+                        "Ate",
+                        "tolerate crashes while more than",
+                        List.of(Set.of(SourceEdit.PLAIN), Set.of(SourceEdit.PLAIN, SourceEdit.UNUSED))),
+                arguments(
+                        "Senate",
+                        "tolerate crashes while the live processes are a quorum",
+                        List.of(Set.of(SourceEdit.SWITCH), Set.of(SourceEdit.SWITCH, SourceEdit.EXCHANGE))));
+    }
+
     @Tag("heavy")
-    @Test
-    void the_derived_good_rounds_and_their_crash_bound_stay_the_same() throws IOException {
-        Variant plain = Variant.of("OneThird");
-        List<Variant> edited = List.of(
-                Variant.of("OneThird", SourceEdit.STORED, SourceEdit.INTEGER),
-                Variant.of("OneThird", SourceEdit.COORDINATED, SourceEdit.DIVIDE, SourceEdit.UNUSED));
+    @ParameterizedTest
+    @MethodSource("everydayForms")
+    void the_derived_good_rounds_and_their_crash_bound_stay_the_same(
+            String algorithm, String crashes, List<Set<SourceEdit>> edits) throws IOException {
+        Variant plain = Variant.of(algorithm);
+        List<Variant> edited =
+                edits.stream().map(it -> new Variant(algorithm, it)).toList();
         try (CompiledVariants compiled = new CompiledVariants(
                 Stream.concat(Stream.of(plain), edited.stream()).toList(), folder)) {
             DerivedRounds expected = derived(compiled.protocol(plain));
 
-            assertThat(expected.crashes()).contains("fewer than n/3");
+            assertThat(expected.remarks()).anyMatch(it -> it.contains(crashes));
             for (Variant variant : edited) {
                 DerivedRounds actual = derived(compiled.protocol(variant));
 
                 assertThat(actual.isProved()).as(variant.name()).isTrue();
                 assertThat(actual.rounds()).as(variant.name()).isEqualTo(expected.rounds());
                 assertThat(actual.crashes()).as(variant.name()).isEqualTo(expected.crashes());
+                assertThat(actual.remarks()).as(variant.name()).containsAll(expected.remarks());
             }
         }
     }
