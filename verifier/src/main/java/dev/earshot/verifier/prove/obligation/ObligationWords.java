@@ -22,8 +22,16 @@ public final class ObligationWords {
             case STEP, ENFORCED -> claim + " in " + round;
             case LINK -> claim + " in good round " + (obligation.link().orElse(0) + 1);
             case POSSIBLE -> "the condition of " + claim + " in " + round;
-            case DEFINED -> "no exception at " + obligation.where();
+            case DEFINED -> condition(obligation) + " at " + obligation.where();
             case IN_RANGE -> "no overflow at " + obligation.where();
         };
+    }
+
+    /** What the operation needs, such as that a mailbox is not empty. */
+    private static String condition(ProofObligation obligation) {
+        return obligation.alternatives().stream()
+                .findFirst()
+                .map(sequent -> '"' + sequent.goal().label() + '"')
+                .orElse("no exception");
     }
 }
