@@ -1,6 +1,6 @@
 ----------------------------- MODULE GameOfLife -----------------------------
 \* Bounded: GameOfLife.cfg checks N = 3, width = 2, generations = 4, Phases =
-\* 2. It says nothing of later phases.
+\* 4. It says nothing of later phases.
 \* Not exported: overflow of integers, enough(), forwarded decisions, and
 \* that the assumptions and good rounds can be met.
 EXTENDS HeardOf

@@ -125,7 +125,7 @@ class EvidenceTest {
                 .content()
                 .contains(
                         "REFUTED n=3",
-                        "| `MajorityVote.cfg` | all claims of MajorityVote | N = 3, Values = {0, 1} | a violation, unless the run needs an overflow |");
+                        "| `MajorityVote.cfg` | all claims in MajorityVote.tla | N = 3, Values = {0, 1} | a violation, unless the run needs an overflow |");
         assertThat(folder.resolve("e/tla/MajorityVote_Agreement.cfg"))
                 .content()
                 .contains("N = 3")

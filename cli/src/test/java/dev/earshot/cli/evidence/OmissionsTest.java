@@ -133,8 +133,30 @@ class OmissionsTest {
     @Test
     void tlc_gets_values_that_meet_the_conditions_on_inputs_or_no_instance() {
         assertThat(boundsFrom(0).orElseThrow().values()).containsExactly(0L, 1L);
+        assertThat(boundsFrom(1).orElseThrow().values()).containsExactly(1L, 2L);
         assertThat(boundsFrom(2).orElseThrow().values()).containsExactly(2L, 3L);
         assertThat(boundsFrom(1000)).isEmpty();
+    }
+
+    static final class Late extends Toy {
+        int rounds;
+
+        @Override
+        void hear(int count) {
+            rounds++;
+        }
+
+        @Override
+        public Optional<Integer> output() {
+            return rounds < 5 ? Optional.empty() : Optional.of(0);
+        }
+    }
+
+    @Test
+    void tlc_gets_enough_phases_for_an_output() {
+        assertThat(RunBounds.usual(Protocol.of(Late.class, Map.of()), List.of()).map(Bounds::phases))
+                .contains(5);
+        assertThat(boundsFrom(0).map(Bounds::phases)).contains(2);
     }
 
     @Test

@@ -118,7 +118,7 @@ final class EvidencePage {
                     tla.checks().stream()
                             .map(it -> List.of(
                                     "`" + it.configuration() + ".cfg`",
-                                    plain(it.claim().orElse("all claims of " + it.module())),
+                                    plain(it.claim().orElse("all claims in " + it.module() + ".tla")),
                                     plain(it.instance()),
                                     expected(it)))
                             .toList());

@@ -1,12 +1,15 @@
 package dev.earshot.verifier.evidence;
 
 import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.engine.values.CompositeValues;
 import dev.earshot.specs.lockstep.Domains;
+import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -45,6 +48,9 @@ public final class RunBounds {
 
     private static final int FEWEST_PHASES = 2;
 
+    /** For so many phases an output is awaited. */
+    private static final int MOST_PHASES = 64;
+
     /** The search for the reachable claims in the usual instance visits at most so many states, and a hundred steps for each. */
     private static final int STATES = 20_000;
 
@@ -74,7 +80,7 @@ public final class RunBounds {
 
     /**
      * The instance for the claims that no run breaks: three processes if the algorithm allows that, and enough phases for all
-     * of these runs, and for the reachable claims in this instance.
+     * of these runs, and in this instance for the reachable claims and for an output.
      *
      * @return empty if no small group meets the constraints and the conditions on inputs
      */
@@ -107,7 +113,7 @@ public final class RunBounds {
 
     private static Optional<Bounds> usual(Protocol<?> instance, int n, Collection<Bounds> runs) {
         int phases = IntStream.concat(
-                        IntStream.of(FEWEST_PHASES, phasesToReach(instance, n)),
+                        IntStream.of(FEWEST_PHASES, phasesToReach(instance, n), phasesToOutput(instance, n)),
                         runs.stream().mapToInt(Bounds::phases))
                 .max()
                 .orElseThrow();
@@ -116,10 +122,11 @@ public final class RunBounds {
                         n, instance.parameters(), values, first(Domains.LARGEST_ALTERED + 1), phases, FEWEST_PHASES));
     }
 
-    /** Values of which some inputs meet {@code given}. Without an initial state, TLC would pass every claim. */
+    /** Two values, if possible, of which some inputs meet {@code given}. With fewer, TLC would pass agreement or every claim. */
     private static Optional<NavigableSet<Long>> values(Protocol<?> instance, int n) {
-        if (instance.spec().given().isEmpty()
-                || givenInputs(instance, n, 2).findAny().isPresent()) {
+        List<List<Object>> small =
+                givenInputs(instance, n, 2).distinct().limit(2).toList();
+        if (instance.spec().given().isEmpty() || small.size() == 2) {
             return Optional.of(first(2));
         }
         NavigableSet<Long> values = new TreeSet<>();
@@ -127,7 +134,8 @@ public final class RunBounds {
                 values.size() < 2 && all.hasNext(); ) {
             values.addAll(valuesIn(all.next().stream()));
         }
-        return Optional.of(values).filter(it -> !it.isEmpty());
+        // inputs without numbers still need some values
+        return values.isEmpty() ? small.stream().findAny().map(any -> first(2)) : Optional.of(values);
     }
 
     /** The equal inputs, and some mixed ones, that are made of so many values and meet {@code given}. */
@@ -154,6 +162,22 @@ public final class RunBounds {
                 first(leaves.stream().filter(String.class::isInstance).count());
         leaves.forEach(leaf -> number(leaf).ifPresent(values::add));
         return values;
+    }
+
+    /** Until some process has an output, if nothing is lost; 0 if none has one soon. Before that, most claims say nothing. */
+    private static int phasesToOutput(Protocol<?> instance, int n) {
+        try {
+            Lockstep<?> run = Lockstep.start(instance, instance.someInputs(n));
+            while (phases(instance, run.round() + 1) <= MOST_PHASES) {
+                run.step(HeardOfSets.complete(n));
+                if (PidSet.all(n).stream().anyMatch(p -> run.output(p).isPresent())) {
+                    return phases(instance, run.round());
+                }
+            }
+        } catch (StepException | ProtocolException | IllegalArgumentException noRun) {
+            // a fault of the code has the instance of its own run
+        }
+        return 0;
     }
 
     private static int phasesToReach(Protocol<?> instance, int n) {
