@@ -252,6 +252,18 @@ class CollectionsTest {
 
     @Test
     @Tag("medium")
+    void an_order_that_only_forbidden_runs_show_is_not_refused() {
+        Specification<Flood> equal =
+                spec -> spec.given("equal", g -> g.forAll(p -> g.forAll(q -> p.seen.equals(q.seen))));
+        Specification<Flood> deaf = spec -> spec.assume("deaf", g -> g.forAll(p -> g.heardCount(p) == 0));
+
+        assertThat(HashOrderCheck.dependence(flood(2, spec -> {}))).isPresent();
+        assertThat(HashOrderCheck.dependence(flood(2, equal))).isEmpty();
+        assertThat(HashOrderCheck.dependence(flood(2, deaf))).isEmpty();
+    }
+
+    @Test
+    @Tag("medium")
     void an_order_that_differs_between_jvms_is_refused() {
         String flood = Flood.class.getName();
         String dependence = "in Flood.Step, field first differs between JVMs, so a result would hold in this JVM only."

@@ -19,9 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * and sent collections, but not of those that code makes and iterates within one step.
  */
 public final class HashOrderCheck {
-    private static final int RUNS = 16;
-    private static final int PHASES = 3;
     /** Two constants have the same order in all of so many copies about once in a thousand times. */
     private static final int COPIES_WITH_ENUMS = 12;
 
@@ -63,10 +59,13 @@ public final class HashOrderCheck {
         }
         int copies = classes.stream().anyMatch(Class::isEnum) ? COPIES_WITH_ENUMS : 2;
         try {
+            List<AllowedRun> runs = AllowedRun.drawn(protocol);
             List<Seen> first = List.of();
             for (int copy = 0; copy < copies; copy++) {
-                List<Seen> seen = runs(Protocol.of(
-                        RehashedClassCopies.of(protocol.type(), classes, copy % 2 == 1), protocol.parameters()));
+                List<Seen> seen = runs(
+                        Protocol.of(
+                                RehashedClassCopies.of(protocol.type(), classes, copy % 2 == 1), protocol.parameters()),
+                        runs);
                 first = copy == 0 ? seen : first;
                 for (int i = 0; i < Math.min(first.size(), seen.size()); i++) {
                     if (!seen.get(i).equals(first.get(i))) {
@@ -96,19 +95,14 @@ public final class HashOrderCheck {
         }
     }
 
-    private static <P extends RoundProcess<?, ?>> List<Seen> runs(Protocol<P> protocol) {
-        int n = IntStream.concat(IntStream.rangeClosed(4, 32), IntStream.of(3, 2))
-                .filter(size -> protocol.brokenConstraint(size).isEmpty())
-                .findFirst()
-                .orElse(4);
-        List<Object> domain = protocol.inputs().domain(2, n);
+    private static <P extends RoundProcess<?, ?>> List<Seen> runs(Protocol<P> protocol, List<AllowedRun> runs) {
         List<Seen> seen = new ArrayList<>();
-        for (int seed = 0; seed < RUNS; seed++) {
+        for (AllowedRun run : runs) {
             String outcome = "returns";
             try {
-                run(protocol, n, domain, seed, seen);
+                run(protocol, run, seen);
             } catch (RuntimeException | AssertionError | StackOverflowError e) {
-                // the engine reports a failure, if the assumptions allow the run
+                // the engine reports a failure
                 outcome = "throws";
             }
             seen.add(new Seen("rounds()", "whether a step throws", outcome));
@@ -116,17 +110,17 @@ public final class HashOrderCheck {
         return seen;
     }
 
-    private static <P extends RoundProcess<?, ?>> void run(
-            Protocol<P> protocol, int n, List<Object> domain, int seed, List<Seen> seen) {
-        SplittableRandom random = new SplittableRandom(seed);
-        RecordedCoins coins = RecordedCoins.seeded(seed);
+    private static <P extends RoundProcess<?, ?>> void run(Protocol<P> protocol, AllowedRun run, List<Seen> seen) {
+        List<Object> inputs = run.inputsOf(protocol);
+        int n = inputs.size();
+        RecordedCoins coins = RecordedCoins.seeded(run.seed());
         List<ProcessHost<P>> hosts = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             hosts.add(protocol.host(n, Pid.of(p), ProcessHost.Coordinators.rotating(n), coins));
-            hosts.get(p).init(domain.get(random.nextInt(domain.size())));
+            hosts.get(p).init(inputs.get(p));
             observe(protocol, hosts.get(p), "init", seen);
         }
-        for (int round = 0; round < PHASES * protocol.rounds().size(); round++) {
+        for (int round = 0; round < run.rounds().size(); round++) {
             List<Outbox.Outgoing<Object>> sent = new ArrayList<>();
             for (int p = 0; p < n; p++) {
                 sent.add(new Outbox.Outgoing<>(n));
@@ -134,10 +128,9 @@ public final class HashOrderCheck {
             }
             for (int p = 0; p < n; p++) {
                 Mailbox.Incoming<Object> in = new Mailbox.Incoming<>(n);
-                for (int q = 0; q < n; q++) {
-                    // a run loses none, one, two or three of eight messages
-                    if (random.nextInt(8) >= seed % 4 && sent.get(q).to(p) != null) {
-                        in.put(q, sent.get(q).to(p));
+                for (Pid q : run.rounds().get(round).of(Pid.of(p))) {
+                    if (sent.get(q.index()).to(p) != null) {
+                        in.put(q.index(), sent.get(q.index()).to(p));
                     }
                 }
                 hosts.get(p).update(in.mailbox());
