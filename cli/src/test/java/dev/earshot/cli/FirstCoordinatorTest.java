@@ -163,6 +163,22 @@ class FirstCoordinatorTest {
     }
 
     @Test
+    void an_algorithm_that_asks_for_no_coordinator_is_refused() {
+        for (String first : List.of("next", "last")) {
+            Ran ran = Ran.in(
+                    folder,
+                    "experiment",
+                    "--set=protocol=OneThirdRule",
+                    "--set=first-coordinator=" + first,
+                    "--set=instances=10",
+                    "--out=" + first);
+
+            assertThat(ran.exit()).as(ran.both()).isEqualTo(3);
+            assertThat(ran.err()).contains("OneThirdRule calls neither coord() nor rotating()");
+        }
+    }
+
+    @Test
     void a_violation_under_another_first_coordinator_is_recorded_and_replays() throws IOException {
         Ran ran = naming("spec.property(\"p2 never leads\", g -> g.forAll(p -> !p.isLedByP2));");
 

@@ -55,9 +55,8 @@ final class LeaderSuccession {
             case NEXT -> (int) ((instance - 1) % n);
             case LAST -> leader;
         };
-        if (rule == FirstCoordinator.LAST && instance == 1 && !takesTurnsByPhase(inputs)) {
-            throw new RefusedException(protocol.name() + " asks for other coordinators than that of the phase, so it is"
-                    + " unknown which one led a decision; use first-coordinator: next, or leave it out");
+        if (rule != FirstCoordinator.P0 && instance == 1) {
+            requireTurns(inputs);
         }
         if (first != 0) {
             brokenPrecondition(first, inputs).ifPresent(broken -> {
@@ -68,26 +67,34 @@ final class LeaderSuccession {
         return Pid.of(first);
     }
 
-    /** Whether {@code rotating} is only ever given the phase, in two phases of lock-step rounds that lose nothing. */
-    private boolean takesTurnsByPhase(List<Object> inputs) {
+    /** Looks at the calls of {@code rotating} in two phases of lock-step rounds that lose nothing. */
+    private void requireTurns(List<Object> inputs) {
         Set<Integer> asked = new HashSet<>();
         Coordinators watched = number -> {
             asked.add(number);
             return Coordinators.rotating(n).of(number);
         };
         Lockstep<?> run = Lockstep.start(protocol, inputs, watched, RecordedCoins.seeded(0));
+        boolean hasAsked = !asked.isEmpty();
         try {
             for (int phase = 0; phase < 2; phase = protocol.roundOrder().phase(run.round())) {
                 asked.clear();
                 run.step(HeardOfSets.same(n, PidSet.all(n)));
-                if (!Set.of(phase).containsAll(asked)) {
-                    return false;
+                hasAsked |= !asked.isEmpty();
+                if (rule == FirstCoordinator.LAST && !Set.of(phase).containsAll(asked)) {
+                    throw new RefusedException(
+                            protocol.name() + " asks for other coordinators than that of the phase,"
+                                    + " so it is unknown which one led a decision; use first-coordinator: next, or leave it out");
                 }
             }
         } catch (StepException ofTheAuthor) {
             // the run itself reports that
+            return;
         }
-        return true;
+        if (!hasAsked) {
+            throw new RefusedException(protocol.name() + " calls neither coord() nor rotating() in two phases without"
+                    + " loss, so first-coordinator cannot move its leader; call one of them, or leave the key out");
+        }
     }
 
     /** The group and the inputs were checked for turns from p0 on. */
