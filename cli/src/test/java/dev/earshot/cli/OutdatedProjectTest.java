@@ -293,7 +293,8 @@ class OutdatedProjectTest {
         rewriteClasses();
 
         assertRefused(
-                "the sources of own.Still do not compile here, so its classes may be outdated; put the libraries that"
+                "the sources of own.Still, or files beside them that may hold its claims, do not compile"
+                        + " here, so its classes may be outdated; put the libraries that"
                         + " they need on --classpath, or let the project's script or the build plugin run the command;"
                         + " to use the classes as they are, copy them to a folder without sources, and run it there",
                 sample(folder, "Still", "-cp", CLASSES));

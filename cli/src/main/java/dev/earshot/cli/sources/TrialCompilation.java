@@ -52,7 +52,9 @@ record TrialCompilation(Collection<Path> units, Collection<Path> roots, Collecti
         /** The error for classes that are not all equal. */
         String doubt(Class<?> type) {
             if (different.isEmpty()) {
-                return "the sources of " + type.getName() + " do not compile here, so its classes may be outdated; put"
+                return "the sources of " + type.getName()
+                        + ", or files beside them that may hold its claims, do not compile"
+                        + " here, so its classes may be outdated; put"
                         + " the libraries that they need on --classpath, or let the project's script or the build"
                         + " plugin run the command; to use the classes as they are, copy them to a folder without"
                         + " sources, and run it there";

@@ -169,7 +169,10 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
 
     private static Map<String, String> words(ProofProblem<?> problem) {
         return problem.obligations().stream()
-                .collect(Collectors.toMap(ProofObligation::name, it -> ObligationWords.of(it, problem.system())));
+                .collect(Collectors.toMap(
+                        ProofObligation::name,
+                        it -> ObligationWords.of(it, problem.system()),
+                        (first, second) -> first));
     }
 
     private List<Report.RoundReport> rounds(RoundSystem system) {
