@@ -106,23 +106,25 @@ final class StoredExperiment {
      * their folder stand in for it.
      */
     Optional<String> doubtByCopies(Path folder) {
-        List<String> values = uncompared();
-        return doubt(false).or(() -> values.isEmpty() ? Optional.empty() : doubtOfSources(values, folder));
+        return doubt(false)
+                .or(() -> classes.compiledSources().stream()
+                        .filter(source -> !uncompared().isEmpty() && differsFromCopies(source, folder))
+                        .map(source -> source.getFileName() + " differs from its copy in " + RepeatFolder.NAME)
+                        .findFirst());
     }
 
-    private Optional<String> doubtOfSources(List<String> values, Path folder) {
-        String unknown = "runs up to 0.9.0 have no hash of " + String.join(" or ", values) + ", and "
-                + RepeatFolder.NAME + " has no copy of its sources";
-        for (Path source : classes.compiledSources()) {
-            List<Path> copies = RepeatFolder.copiesOf(source, folder);
-            if (copies.stream().noneMatch(copy -> RepeatFolder.isCopy(copy, source))) {
-                return Optional.of(
-                        copies.isEmpty()
-                                ? unknown
-                                : source.getFileName() + " differs from its copy in " + RepeatFolder.NAME);
-            }
-        }
-        return Optional.of(unknown).filter(any -> values.stream().anyMatch(classes::usesPrecompiled));
+    private static boolean differsFromCopies(Path source, Path folder) {
+        List<Path> copies = RepeatFolder.copiesOf(source, folder);
+        return !copies.isEmpty() && copies.stream().noneMatch(copy -> RepeatFolder.isCopy(copy, source));
+    }
+
+    /** The values of such runs of which no copy tells whether their classes have changed. */
+    List<String> unconfirmed(Path folder) {
+        boolean lacksCopy = classes.compiledSources().stream()
+                .anyMatch(source -> RepeatFolder.copiesOf(source, folder).isEmpty());
+        return uncompared().stream()
+                .filter(value -> lacksCopy || classes.usesPrecompiled(value))
+                .toList();
     }
 
     /** The values whose classes are here, and of which such runs have no hash to compare with. */

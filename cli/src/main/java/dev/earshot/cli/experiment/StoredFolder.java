@@ -138,7 +138,15 @@ final class StoredFolder {
             lacking.add(
                     "only the Earshot that made the runs adds to them, so finish with that release, or use --replace");
         }
-        return answer(console, report, (doubt.isPresent() ? summary.ofOtherCode() : summary).lacking(lacking));
+        List<String> unconfirmed = hasHashes ? List.of() : inputs.unconfirmed(folder);
+        if (!unconfirmed.isEmpty()) {
+            console.err()
+                    .println("note: runs up to 0.9.0 have no hash of " + String.join(" or ", unconfirmed) + ", and "
+                            + RepeatFolder.NAME + " has no copy of its sources; the figures are those of the classes"
+                            + " of that time, and are not ranked");
+        }
+        boolean isInDoubt = doubt.isPresent() || !unconfirmed.isEmpty();
+        return answer(console, report, (isInDoubt ? summary.ofOtherCode() : summary).lacking(lacking));
     }
 
     private Answer answer(Console console, StudyReport report, Summary runs) {

@@ -176,12 +176,10 @@ class UpgradedStudyTest {
 
         CommandResult opened = CommandResult.in(study, command());
 
-        assertThat(opened.out())
-                .contains(
-                        "since runs up to 0.9.0 have no hash of class:Growing(20ms), and repeat has no copy of its"
-                                + " sources\n",
-                        "RESULT runs=6 ");
-        assertThat(opened.exit()).isEqualTo(2);
+        assertThat(opened.err())
+                .contains("note: runs up to 0.9.0 have no hash of class:Growing(20ms), and repeat has no copy");
+        assertThat(opened.out()).contains("RESULT runs=6 ");
+        assertThat(opened.exit()).isZero();
         assertThat(study.resolve("begun/report.html")).content().contains("the runs may be of other code");
         assertKeeps("runs.csv", "instances.csv", "experiment.txt");
     }
