@@ -18,8 +18,6 @@ open module dev.earshot.experiments {
             dev.earshot.cli;
     exports dev.earshot.experiments.outcome to
             dev.earshot.cli;
-    exports dev.earshot.experiments.processes to
-            dev.earshot.cli;
     exports dev.earshot.experiments.report to
             dev.earshot.cli;
     exports dev.earshot.experiments.run to

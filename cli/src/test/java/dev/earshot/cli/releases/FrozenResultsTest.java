@@ -111,8 +111,8 @@ class FrozenResultsTest {
         edit(runs, text -> text.replace(",other\n", ",decided\n"));
         CommandResult twice = CommandResult.in(folder, "experiment", "compare", "experiment", "experiment");
 
-        assertThat(missing.err()).endsWith("runs.csv has no column broken; run the experiment again\n");
-        assertThat(twice.err()).endsWith("runs.csv has the column decided twice; run the experiment again\n");
+        assertThat(missing.err()).endsWith("runs.csv has no column broken; run the study again\n");
+        assertThat(twice.err()).endsWith("runs.csv has the column decided twice; run the study again\n");
         assertThat(List.of(missing.exit(), twice.exit())).containsOnly(3);
     }
 
