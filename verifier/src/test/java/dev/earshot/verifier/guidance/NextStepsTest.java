@@ -110,7 +110,7 @@ class NextStepsTest {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Wait());
+            return List.of(new Listen());
         }
 
         @Override
@@ -118,7 +118,7 @@ class NextStepsTest {
             return expired ? Optional.of(true) : Optional.empty();
         }
 
-        final class Wait extends Round<Boolean> {
+        final class Listen extends Round<Boolean> {
             @Override
             public void send(Outbox<Boolean> out) {}
 
