@@ -46,7 +46,7 @@ public final class RequiredKeys {
                     + " 'rules: plain' to measure the rounds alone, or 'rules: default' for a deployed group");
         }
         if (lacking.contains(Key.WARM_UP)) {
-            problems.add("the study ranks settings whose rules, timeouts or suspicions can learn during a run"
+            problems.add("the study ranks settings whose rules, timeouts, suspicions or leader can adapt during a run"
                     + nameWarmUp(experiment));
         } else if (!isNamed.test(Key.WARM_UP)) {
             firstWith(Learning.TIMEOUT, experiment)
