@@ -67,9 +67,10 @@ class StudyGoalTest {
         Study study = lastVoting().with("rules=plain", "timeout=30ms,200ms", key);
 
         assertThat(study.run("--out", "e").err())
-                .isEqualTo("error: the study ranks settings whose rules, timeouts, suspicions or leader can adapt during a run,"
-                        + " and no warm-up is named; add a line such as 'warm-up: 3s' to measure a group that has"
-                        + " settled, or 'warm-up: none' to measure its cold start\n");
+                .isEqualTo(
+                        "error: the study ranks settings whose rules, timeouts, suspicions or leader can adapt during a run,"
+                                + " and no warm-up is named; add a line such as 'warm-up: 3s' to measure a group that has"
+                                + " settled, or 'warm-up: none' to measure its cold start\n");
         assertExit(3, study.run("tune", "--over", "timeout=20ms..500ms"));
         assertThat(study.with("crash=p0@1s").run("--out", "e").err()).contains("a time well below 1s");
     }
