@@ -105,7 +105,8 @@ final class VerifierProcess implements AutoCloseable {
         command.add(ExecutedCode.jvmOption(initialised));
         command.addAll(List.of("-cp", classPath, VerifierProcessMain.class.getName()));
         return new ProcessBuilder(command)
-                .directory(folder.toFile())
+                // verify searches its working directory for sources, and refuses one as large as all the results
+                .directory(Files.createDirectories(folder.resolve("work")).toFile())
                 .redirectErrorStream(true)
                 .start();
     }
