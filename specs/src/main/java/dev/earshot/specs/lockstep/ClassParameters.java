@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The parameters of a class of processes: the arguments of its constructor that takes only ints. Of several such
  * constructors, that is the shortest one with an argument for each field that {@link Parameter} describes.
  *
+ * <p>Where the author's code calls the constructor, in a supplier or for a part of a sequence, the process has only the
+ * described parameters. Its other arguments are constants, as which the identities in journals hold them.
+ *
  * @hidden
  */
 @Internal
@@ -93,12 +96,17 @@ public final class ClassParameters {
                 .toList();
     }
 
+    /** Whether the field holds a parameter, whoever has called the constructor. */
+    public static boolean isDescribed(Field field) {
+        return field.isAnnotationPresent(Parameter.class);
+    }
+
     /** Those that are inherited come first. */
     private static List<Field> describedFields(Class<?> type) {
         Class<?> parent = type.getSuperclass();
         List<Field> found = parent == null ? new ArrayList<>() : describedFields(parent);
         for (Field field : type.getDeclaredFields()) {
-            if (field.isAnnotationPresent(Parameter.class)) {
+            if (isDescribed(field)) {
                 if (field.getType() != int.class) {
                     throw new ProtocolException("parameter " + field.getName() + " of " + type.getName()
                             + " is not an int field; declare it as an int"
@@ -133,11 +141,6 @@ public final class ClassParameters {
         return texts;
     }
 
-    /** The fields that {@link Parameter} describes, the inherited ones first. */
-    public List<Field> described() {
-        return List.copyOf(described);
-    }
-
     /** The field that holds the parameter; empty if the constructor only computes with it. */
     public Optional<Field> field(String name) {
         return arguments.stream()
@@ -149,6 +152,11 @@ public final class ClassParameters {
     /** The constructor that takes the parameters, if the class has one. */
     public Optional<Constructor<?>> constructor() {
         return constructor.filter(it -> it.getParameterCount() == arguments.size());
+    }
+
+    /** The same, if these parameters of a process are all that it takes. */
+    public Optional<Constructor<?>> constructorOf(Set<String> names) {
+        return constructor().filter(any -> texts().keySet().equals(names));
     }
 
     /**
@@ -178,8 +186,8 @@ public final class ClassParameters {
         return Modifier.isFinal(field.getModifiers());
     }
 
-    /** The names of the {@linkplain #described described} parameters. */
-    Set<String> describedNames() {
+    /** The parameters of a process that the author's code has made. */
+    public Set<String> describedNames() {
         return described.stream().map(Field::getName).collect(Collectors.toUnmodifiableSet());
     }
 

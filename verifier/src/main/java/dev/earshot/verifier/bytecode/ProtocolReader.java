@@ -6,6 +6,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.engine.loading.RoundFieldComparison;
 import dev.earshot.specs.engine.output.Loggers;
 import dev.earshot.specs.engine.parts.SequencePart;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
@@ -29,7 +30,6 @@ import dev.earshot.verifier.bytecode.values.SequencePartField;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
-import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.MailboxOperator;
 import dev.earshot.verifier.logic.formula.Rewriting;
@@ -59,11 +59,11 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -200,9 +200,15 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Val.Process process = process(p, new View(null, null, 0, false));
         Map<Object, Val> heap = model.blank();
         List<Val> arguments = new ArrayList<>(List.of(process));
-        List<Function> parameters = model.parameters();
-        parameters.forEach(parameter -> arguments.add(Val.integer(Terms.apply(parameter))));
-        String descriptor = "(" + String.join("", Collections.nCopies(parameters.size(), "I")) + ")V";
+        model.parameters().forEach(parameter -> arguments.add(Val.integer(Terms.apply(parameter))));
+        Set<String> names = protocol.parameters().keySet();
+        String descriptor = ClassParameters.of(protocol.type())
+                .constructorOf(names)
+                .map(it -> "(" + "I".repeat(it.getParameterCount()) + ")V")
+                .orElseThrow(
+                        () -> new Unreadable(
+                                "a proof for all values of " + String.join(" and ", names)
+                                        + " needs a constructor that takes nothing else; verify Protocol.fixed(), or take only ints and give each a field with @Parameter"));
         machine.target.inConstructor = true;
         run(protocol.type(), "<init>", descriptor, arguments, heap);
         machine.target.inConstructor = false;

@@ -6,6 +6,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldLineLocator;
@@ -215,6 +216,7 @@ public final class Reader {
         List<String> notes = List.of();
         List<ClosingRule> closing = List.of();
         ReadingTrace trace = ReadingTrace.NONE;
+        Set<SequencePart> varying = Set.of();
         Optional<OutputReading> output = Optional.empty();
         try {
             new ClassFiles().requireAsCompiled(protocol.type());
@@ -236,6 +238,7 @@ public final class Reader {
             }
             closing = reader.closingRules();
             trace = machine.recorder.trace();
+            varying = machine.model.varyingParts();
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))
                     .toList();
             if (outputs.isPresent() && refusals.all().isEmpty()) {
@@ -249,18 +252,31 @@ public final class Reader {
         }
         if (!refusals.all().isEmpty()) {
             return new Reading(
-                    Optional.empty(), Optional.empty(), refusals.reported(), List.of(), Set.of(), ReadingTrace.NONE);
+                    Optional.empty(),
+                    Optional.empty(),
+                    refusals.reported(),
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    ReadingTrace.NONE);
         }
         RoundSystem said = read.orElseThrow();
         if (purpose == Purpose.EXPLORATION) {
-            return new Reading(Optional.of(said), Optional.empty(), List.of(), List.of(), Set.of(), ReadingTrace.NONE);
+            return new Reading(
+                    Optional.of(said), Optional.empty(), List.of(), List.of(), Set.of(), Set.of(), ReadingTrace.NONE);
         }
         RoundSystem system = Presence.use(said, FieldsUnaffectedByInitOverflow.inexactInGiven(protocol, said));
         UnaryOperator<Term> restated = Presence.restating(said, system);
         closing.forEach(rule -> rules.accept(rule.map(restated)));
         output.ifPresent(it -> outputs.orElseThrow().accept(it.map(restated)));
         return new Reading(
-                Optional.of(said), Optional.of(system), List.of(), notes, MentionedConstants.of(protocol), trace);
+                Optional.of(said),
+                Optional.of(system),
+                List.of(),
+                notes,
+                MentionedConstants.of(protocol),
+                varying,
+                trace);
     }
 
     /** A {@code given} is evaluated on what {@code init} has really left, even after an overflow. */

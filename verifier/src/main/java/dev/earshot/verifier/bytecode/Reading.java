@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.engine.parts.SequencePart;
 import dev.earshot.verifier.bytecode.classes.ReadingTrace;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import dev.earshot.verifier.bytecode.classes.UnreadableProtocolException;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param notes what a reader of reports should know besides
  * @param constants the integers, as {@code Long}, and strings in the class files of the algorithm, whether or not the
  *     relations use them
+ * @param varyingParts the parts of a sequence that depend on its parameters
  * @param trace where the cross-checks are to look
  * @hidden
  */
@@ -29,11 +31,13 @@ public record Reading(
         List<Refusal> refusals,
         List<String> notes,
         Set<Object> constants,
+        Set<SequencePart> varyingParts,
         ReadingTrace trace) {
     /** Copies the collections. */
     public Reading {
         notes = List.copyOf(notes);
         constants = Set.copyOf(constants);
+        varyingParts = Set.copyOf(varyingParts);
         refusals = List.copyOf(refusals);
     }
 

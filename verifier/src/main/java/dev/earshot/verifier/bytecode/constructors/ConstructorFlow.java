@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.constructors;
 
-import dev.earshot.specs.Parameter;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.sequence.Sequence;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
@@ -72,7 +72,7 @@ final class ConstructorFlow {
         List<Source> arguments = node.sources().stream()
                 .filter(FlowNode.Argument.class::isInstance)
                 .toList();
-        if (field.isAnnotationPresent(Parameter.class)
+        if (ClassParameters.isDescribed(field)
                 && field.getDeclaringClass().isAssignableFrom(type)
                 && arguments.size() == 1) {
             parameters.put(arguments.get(0), new FlowNode.Parameter(field.getName()));

@@ -54,7 +54,7 @@ public final class SettableConstants {
     }
 
     private boolean isNamed(Constant constant) {
-        return isSettable(constant)
+        return (isSettable(constant) && !isPassedOn(constant))
                 || isInSettablePart(constant)
                 || constants
                         .differences()
@@ -71,6 +71,18 @@ public final class SettableConstants {
             }
         }
         return constant.kind() == Kind.ENCLOSING;
+    }
+
+    /** Whether it is a parameter of a part, which the sequence computes from its own parameters. */
+    private boolean isPassedOn(Constant constant) {
+        Class<?> part = constant.part().type();
+        return !protocol.parameters().isEmpty()
+                && !constant.part().path().isEmpty()
+                && constant.field().stream()
+                        .anyMatch(it ->
+                                ClassParameters.of(part).field(it.getName()).equals(Optional.of(it)))
+                && flows(part).size() == 1
+                && !parametersOf(constant).isEmpty();
     }
 
     private static boolean isAuthors(Class<?> type) {
@@ -110,8 +122,9 @@ public final class SettableConstants {
     private ConstructorFlow flow(Constructor<?> constructor) {
         List<String> parameters =
                 List.copyOf(ProtocolStructure.arguments(protocol).keySet());
-        boolean takesThem = ClassParameters.of(protocol.type()).constructor().equals(Optional.of(constructor))
-                && parameters.size() == constructor.getParameterCount();
+        boolean takesThem = ClassParameters.of(protocol.type())
+                .constructorOf(Set.copyOf(parameters))
+                .equals(Optional.of(constructor));
         return ConstructorFlow.of(constructor, takesThem ? parameters : List.of(), files);
     }
 

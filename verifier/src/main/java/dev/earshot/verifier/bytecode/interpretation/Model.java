@@ -48,6 +48,8 @@ public final class Model {
     private final Map<Object, SequencePart> samples = new IdentityHashMap<>();
     /** By second part, its initial state. */
     private final Map<SequencePart, Started> started = new HashMap<>();
+
+    private final Set<SequencePart> varyingParts = new HashSet<>();
     /** By {@link SequencePartField#key}, as are the other maps of fields. */
     private final Map<Object, StateVariable> variables = new LinkedHashMap<>();
 
@@ -210,6 +212,11 @@ public final class Model {
 
     public Map<SequencePart, Started> started() {
         return started;
+    }
+
+    /** The parts that their sequence makes from its parameters, which their reader adds. */
+    public Set<SequencePart> varyingParts() {
+        return varyingParts;
     }
 
     /** Gives a part the state and the constants that it has in the sample. */

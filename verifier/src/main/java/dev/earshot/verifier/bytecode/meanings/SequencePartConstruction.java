@@ -13,11 +13,13 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Literal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Type;
 
 /**
  * Reads how a sequence with parameters makes its parts. A part must be the same for all parameters, or get them as its
- * own parameters, so that it is always one of the processes that its own proof is about.
+ * own parameters.
  */
 @NullMarked
 final class SequencePartConstruction {
@@ -46,23 +48,24 @@ final class SequencePartConstruction {
             model.asInSample(part, call.heap());
             return;
         }
-        String canonical =
-                "(" + "I".repeat(ClassParameters.of(part.type()).described().size()) + ")V";
+        Optional<String> canonical =
+                ClassParameters.of(part.type()).constructor().map(Type::getConstructorDescriptor);
         if (!(made instanceof Val.Live live
                 && live.object() instanceof Unbuilt it
                 && it.type().equals(part.type())
-                && it.descriptor().equals(canonical))) {
+                && canonical.equals(Optional.of(it.descriptor())))) {
             throw new Unreadable(
                     "the " + side.word()
-                            + " part depends on a parameter that is not its own; make it with one new, whose arguments are its @Parameter fields",
+                            + " part depends on a parameter that is not its own; make it with one new, whose arguments are its int parameters",
                     "super");
         }
+        model.varyingParts().add(part);
         Val self = model.self();
         List<Val> arguments = new ArrayList<>(it.arguments());
         arguments.add(0, new Val.Process(whole.pid(), whole.view().of(part)));
         model.setSelf(arguments.get(0));
         try {
-            call.with(arguments).inline(call.files().constructor(part.type(), canonical));
+            call.with(arguments).inline(call.files().constructor(part.type(), it.descriptor()));
         } finally {
             model.setSelf(self);
         }

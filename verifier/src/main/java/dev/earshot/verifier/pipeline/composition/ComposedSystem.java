@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.logic.transition.ProvedPartFacts;
 import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
@@ -21,14 +22,15 @@ import java.util.function.Function;
 public record ComposedSystem(RoundSystem system, List<String> notes) {
     /** Verifies the parts of a sequence, each on its own. The claims of one that is of no use stay to be proved. */
     public static <P extends RoundProcess<?, ?>> ComposedSystem of(
-            Protocol<P> protocol, RoundSystem system, Function<Protocol<?>, Report> verifier) {
+            Protocol<P> protocol, Reading reading, Function<Protocol<?>, Report> verifier) {
+        RoundSystem system = reading.orElseThrow();
         if (!ProtocolStructure.whole(protocol).isSequence()) {
             return new ComposedSystem(system, List.of());
         }
         List<ProvedPartFacts> settled = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (SequenceSide side : SequenceSide.values()) {
-            SequentialCompositionRule<P> rule = new SequentialCompositionRule<>(protocol, system, side);
+            SequentialCompositionRule<P> rule = new SequentialCompositionRule<>(protocol, reading, side);
             Optional<String> obstacle = rule.obstacle();
             if (obstacle.isEmpty()) {
                 Report report = verifier.apply(rule.part());
@@ -45,8 +47,9 @@ public record ComposedSystem(RoundSystem system, List<String> notes) {
                 && ProtocolStructure.whole(protocol)
                         .all()
                         .skip(1)
-                        .anyMatch(part ->
-                                !ClassParameters.of(part.type()).described().isEmpty())) {
+                        .anyMatch(part -> !ClassParameters.of(part.type())
+                                .describedNames()
+                                .isEmpty())) {
             notes.add(
                     "the verdicts cover only parameters that keep those of each part between -2^24 and 2^24; engines refuse others");
         }

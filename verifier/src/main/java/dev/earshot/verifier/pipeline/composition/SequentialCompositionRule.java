@@ -13,12 +13,14 @@ import dev.earshot.specs.engine.types.TypeResolver;
 import dev.earshot.specs.engine.types.ValueKind;
 import dev.earshot.specs.engine.types.ValueType;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.ClassParameters;
 import dev.earshot.specs.lockstep.ProcessConstants;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.ProtocolStructure;
 import dev.earshot.verifier.ClaimAccounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.logic.formula.Rewriting;
 import dev.earshot.verifier.logic.formula.Term;
@@ -48,16 +50,18 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
     private final RoundSystem system;
     private final SequenceSide side;
     private final SequencePart part;
+    private final boolean isVarying;
     private final Protocol<?> alone;
     private final LiftedSpec<P> inherited;
 
-    /** The rule for one side of a sequence that was read, with all its claims, as this system. */
-    public SequentialCompositionRule(Protocol<P> whole, RoundSystem system, SequenceSide side) {
+    /** The rule for one side of a sequence that was read, with all its claims. */
+    public SequentialCompositionRule(Protocol<P> whole, Reading reading, SequenceSide side) {
         int index = side == SequenceSide.FIRST ? 0 : 1;
         this.whole = whole;
-        this.system = system;
+        this.system = reading.orElseThrow();
         this.side = side;
         this.part = ProtocolStructure.whole(whole).part(side);
+        this.isVarying = reading.varyingParts().contains(part);
         this.alone = ProtocolStructure.parts(whole).get(index);
         this.inherited = ProtocolStructure.inherited(whole).get(index);
     }
@@ -85,6 +89,12 @@ public final class SequentialCompositionRule<P extends RoundProcess<?, ?>> {
         }
         if (whole.isAltered() != alone.isAltered()) {
             return Optional.of("only the sequence lets messages be altered");
+        }
+        if (isVarying
+                && ClassParameters.of(part.type())
+                        .constructorOf(alone.parameters().keySet())
+                        .isEmpty()) {
+            return Optional.of("it would cover only one value of the arguments without @Parameter");
         }
         if (!isAsConstructed(alone)) {
             return Optional.of("the part is not what its constructor makes of its parameters");

@@ -46,7 +46,7 @@ public record ProofModel<P extends RoundProcess<?, ?>>(
             List<ClosingRule> closingRules,
             Set<String> asked,
             Function<Protocol<?>, Report> verifier) {
-        ComposedSystem composition = ComposedSystem.of(subject.protocol(), subject.simplified(), verifier);
+        ComposedSystem composition = ComposedSystem.of(subject.protocol(), subject.reading(), verifier);
         RoundSystem whole = composition.system();
         RoundSystem selected = asked.isEmpty() ? whole : whole.withClaims(asked);
         RoundSystem system = withAuxiliaryInvariants(subject, selected);

@@ -127,9 +127,7 @@ class PartProofReuseTest {
     }
 
     private static Optional<String> obstacle(Protocol<Waiting> whole) {
-        return new SequentialCompositionRule<>(
-                        whole, Reader.create().read(whole).orElseThrow(), SequenceSide.SECOND)
-                .obstacle();
+        return new SequentialCompositionRule<>(whole, Reader.create().read(whole), SequenceSide.SECOND).obstacle();
     }
 
     @Test

@@ -144,9 +144,7 @@ class PartsApartTest {
     void a_proof_for_any_value_is_not_used_for_options() {
         Protocol<Uncounted> whole = Protocol.of(Uncounted::new);
 
-        assertThat(new SequentialCompositionRule<>(
-                                whole, Reader.create().read(whole).orElseThrow(), SequenceSide.SECOND)
-                        .obstacle())
+        assertThat(new SequentialCompositionRule<>(whole, Reader.create().read(whole), SequenceSide.SECOND).obstacle())
                 .hasValue("it takes every value to count in distinct(), and an empty Optional does not");
     }
 

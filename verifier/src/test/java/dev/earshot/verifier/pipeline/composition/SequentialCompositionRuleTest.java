@@ -146,15 +146,15 @@ class SequentialCompositionRuleTest {
     }
 
     private static Optional<String> obstacle(Protocol<?> whole) {
-        return new SequentialCompositionRule<>(
-                        whole, Reader.create().read(whole).orElseThrow(), SequenceSide.FIRST)
-                .obstacle();
+        return new SequentialCompositionRule<>(whole, Reader.create().read(whole), SequenceSide.FIRST).obstacle();
     }
 
     @Test
     void what_a_proof_of_the_parts_would_not_cover_is_refused() {
+        assertThat(obstacle(Protocol.of(() -> new Toys.Smuggled(1))))
+                .hasValue("it would cover only one value of the arguments without @Parameter");
         assertThat(Reader.create()
-                        .read(Protocol.of(() -> new Toys.Smuggled(1)))
+                        .read(Protocol.of(() -> new Toys.Chosen(1)))
                         .refusals()
                         .toString())
                 .contains("the first part depends on a parameter that is not its own");

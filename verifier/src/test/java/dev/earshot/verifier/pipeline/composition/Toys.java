@@ -721,6 +721,42 @@ final class Toys {
         }
     }
 
+    static final class Chosen extends Sequence<Integer, Integer, Chosen.Part, Binary> {
+        @Parameter("a number")
+        final int f;
+
+        Chosen(int f) {
+            super(new Part(f, true), 1, new Binary());
+            this.f = f;
+        }
+
+        static final class Part extends DecidingProcess<Integer, Integer> {
+            final int limit;
+
+            Part(int f, boolean isStrict) {
+                this.limit = isStrict ? f : 0;
+            }
+
+            @Override
+            protected void init(Integer input) {
+                decide(0);
+            }
+
+            @Override
+            protected List<Round<?>> rounds() {
+                return List.of(new Idle());
+            }
+
+            final class Idle extends Round<Integer> {
+                @Override
+                public void send(Outbox<Integer> out) {}
+
+                @Override
+                public void update(Mailbox<Integer> in) {}
+            }
+        }
+    }
+
     static final class Stretched extends Sequence<Integer, Integer, Least, Echo<Integer>> {
         @Parameter("a number")
         final int f;

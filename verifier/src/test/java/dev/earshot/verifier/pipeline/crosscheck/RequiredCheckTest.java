@@ -299,6 +299,7 @@ class RequiredCheckTest {
                 List.of(),
                 right.notes(),
                 right.constants(),
+                right.varyingParts(),
                 right.trace());
     }
 
