@@ -266,6 +266,22 @@ class VerifyTest {
 
     @Tag("medium")
     @Test
+    void people_read_the_words_of_an_obligation_and_programs_its_identifier() {
+        String words = "\"values are inputs\" after round Vote";
+        String identifier = "Vote keeps: values are inputs";
+
+        assertThat(earshot("verify", "OneThirdRule", "--cases", "10", "--obligations")
+                        .both())
+                .contains(words)
+                .doesNotContain(identifier);
+        assertThat(earshot("verify", "OneThirdRule", "--cases", "10", "--format", "json")
+                        .out())
+                .contains(identifier);
+        assertThat(earshot("show", "OneThirdRule", "--format", "json").out()).contains(identifier);
+    }
+
+    @Tag("medium")
+    @Test
     void what_is_read_and_what_is_to_be_proved_is_shown() {
         Golden.compare("show.txt", placeless(earshot("show", "OneThirdRule").both()));
     }

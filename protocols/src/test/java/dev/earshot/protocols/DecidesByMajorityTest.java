@@ -409,9 +409,9 @@ class DecidesByMajorityTest {
                                 Verdict.Unknown.class,
                                 it -> assertThat(it.why())
                                         .matches(
-                                                "the claim also covers the runs that given and assume exclude, and for those it"
-                                                        + " is not proved that, in Exchange at DecidesByMajorityTest.java:\\d+,"
-                                                        + " .* stays within int")));
+                                                "the claim also covers the runs that given and assume exclude, and for those there"
+                                                        + " is no proof of \".* stays within int\" in round Exchange"
+                                                        + " \\(DecidesByMajorityTest.java:\\d+\\)")));
         assertThat(verdictOnSmallInputs(Wrapping::new).isGood()).isFalse();
     }
 

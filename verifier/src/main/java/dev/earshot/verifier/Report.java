@@ -208,6 +208,7 @@ public record Report(
     /**
      * One proof obligation.
      *
+     * @param name identifies it, as in the JSON report
      * @param effort the resource units that the solver used
      * @param cached whether the verdict was taken from an earlier verification of the same text
      */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ofComputedResults the claims that the author has excepted from told results
  * @param leftOut the code whose claims the specification leaves out
  * @param nothingClaimed what to tell an author who claims nothing
- * @param obligationWords by the name of an obligation, what it is about
+ * @param obligationWords by the name of an obligation, what people read for it
  * @hidden
  */
 @Internal
@@ -45,9 +45,9 @@ public record ReportDetails(
         List<LivenessRequirements> liveness,
         TerminationAnswers terminations,
         Map<String, String> obligationWords) {
-    /** What the obligation is about, for a summary. One that is no formula has a name in words. */
-    public String words(Report.ObligationReport obligation) {
-        return obligationWords.getOrDefault(obligation.name(), obligation.name());
+    /** What people read for the obligation of this name. Those that the map lacks are named in words. */
+    public String words(String obligation) {
+        return obligationWords.getOrDefault(obligation, obligation);
     }
 
     /** The details of a verification of the protocol. */

@@ -175,6 +175,7 @@ class EnoughTest {
         assertThat(open(report)).containsExactly("enough() of Only is defined");
         assertThat(report.claims()).noneMatch(it -> it.verdict() instanceof Verdict.Proved);
         assertThat(report.claims().get(0).verdict().toString())
-                .contains("\"enough() of Only is defined\" concerns code that verify cannot read");
+                .contains(
+                        "there is no proof of \"nothing throws\" in enough() of Only, since verify cannot read that code");
     }
 }

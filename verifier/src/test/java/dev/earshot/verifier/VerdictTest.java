@@ -405,7 +405,7 @@ class VerdictTest {
                         .verify(Protocol.of(Cautious::new, specification))
                         .notes())
                 .contains(
-                        "\"possible in Count: two are heard\" is known to be satisfiable only for some n: all hear of all, n >= 2");
+                        "the possibility of \"two are heard\" in round Count is proved only for some n: all hear of all, n >= 2");
     }
 
     @Tag("medium")

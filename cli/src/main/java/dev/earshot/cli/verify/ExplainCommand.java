@@ -169,7 +169,7 @@ public final class ExplainCommand extends Question {
     private static Map<String, Object> data(Reason reason) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("name", reason.claim());
-        data.put("open", reason.open());
+        data.put("open", List.copyOf(reason.open().keySet()));
         data.put("invariants", reason.invariants());
         data.put("assumptions", reason.assumptions());
         return data;
@@ -188,7 +188,7 @@ public final class ExplainCommand extends Question {
             text.append("\n  ")
                     .append(ClaimMessages.names(protocol.spec(), List.of(reason.claim())))
                     .append('\n');
-            reason.open().forEach(obligation -> line(text, "open", obligation, ""));
+            reason.open().values().forEach(obligation -> line(text, "open", obligation, ""));
             lines(text, "from", reason.invariants());
             lines(text, "under", reason.assumptions());
             if (reason.open().isEmpty()

@@ -61,7 +61,7 @@ public final class ShowCommand extends Question {
         List<List<String>> rows = new ArrayList<>();
         List<Object> obligations = new ArrayList<>();
         for (Goal goal : goals) {
-            rows.add(List.of("  " + goal.name(), goal.where().toString()));
+            rows.add(List.of("  " + goal.words(), goal.where().toString()));
             Map<String, Object> obligation = new LinkedHashMap<>();
             obligation.put("name", goal.name());
             obligation.put("claim", goal.claim());

@@ -31,7 +31,7 @@ final class StabilityText {
                         Long.toString(each.least()),
                         Long.toString(each.median()),
                         Long.toString(each.most()),
-                        each.name()
+                        each.words()
                                 + (each.flips()
                                         ? "; see --solver-seed "
                                                 + each.failing().get(0)

@@ -69,7 +69,10 @@ final class ClaimTests {
             }
             (leading.contains(claim) ? first : others).add(test(name, RootCauses.where(claim), () -> check(claim)));
             for (ObligationReport obligation : claim.obligations()) {
-                others.add(test(name + ": " + obligation.name(), obligation.where(), () -> check(claim, obligation)));
+                others.add(test(
+                        name + ": " + report.details().words(obligation.name()),
+                        obligation.where(),
+                        () -> check(claim, obligation)));
             }
         }
         first.addAll(others);

@@ -30,8 +30,7 @@ import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.pipeline.setup.VerificationSetup;
 import dev.earshot.verifier.pipeline.verdicts.ClaimNames;
 import dev.earshot.verifier.pipeline.verdicts.ProofGate.FinalVerdicts;
-import dev.earshot.verifier.prove.obligation.ObligationWords;
-import dev.earshot.verifier.prove.obligation.ProofObligation;
+import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.session.VerificationScheduler;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.refute.DisjointQuorums;
@@ -41,13 +40,13 @@ import dev.earshot.verifier.verdict.account.ClaimMessages;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Puts the report of one verification together. It changes no verdict.
@@ -168,11 +167,12 @@ final class ReportAssembler<P extends RoundProcess<?, ?>> {
     }
 
     private static Map<String, String> words(ProofProblem<?> problem) {
-        return problem.obligations().stream()
-                .collect(Collectors.toMap(
-                        ProofObligation::name,
-                        it -> ObligationWords.of(it, problem.system()),
-                        (first, second) -> first));
+        Map<String, String> words = new HashMap<>();
+        problem.obligations().forEach(it -> words.put(it.name(), it.words()));
+        Obligations.settled(problem.system())
+                .forEach((it, part) ->
+                        words.put(Obligations.byProofOf(part, it.name()), Obligations.byProofOf(part, it.words())));
+        return words;
     }
 
     private List<Report.RoundReport> rounds(RoundSystem system) {

@@ -63,7 +63,9 @@ final class HtmlProtocol {
         }
         report.secondOpinion().ifPresent(opinion -> {
             page.element("h3", "A second solver");
-            TextReport.secondOpinion(opinion).lines().forEach(line -> page.element("p", line.strip()));
+            TextReport.secondOpinion(opinion, report.details()::words)
+                    .lines()
+                    .forEach(line -> page.element("p", line.strip()));
         });
         witnesses();
         obligations();
@@ -306,10 +308,10 @@ final class HtmlProtocol {
         page.raw(table.html()).close().line();
     }
 
-    private static List<Cell> cells(ObligationReport obligation) {
+    private List<Cell> cells(ObligationReport obligation) {
         String kind = HtmlReport.css(VerdictKind.of(obligation.verdict()));
         return List.of(
-                Cell.of(obligation.name()),
+                Cell.of(report.details().words(obligation.name())),
                 new Cell(
                         new Markup()
                                 .element("code", obligation.where().toString())

@@ -70,7 +70,7 @@ final class JunitReport {
         String limits = TextReport.limits(report, claim);
         String conditions = limits.isEmpty() ? "" : ", " + limits;
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
-                + TextReport.obligations(claim) + "\n"
+                + TextReport.obligations(report, claim) + "\n"
                 + LivenessRequirements.of(report, claim)
                         .map(it -> String.join("\n", it.lines()) + "\n")
                         .orElse("");

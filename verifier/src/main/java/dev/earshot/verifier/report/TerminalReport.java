@@ -59,7 +59,9 @@ public record TerminalReport(ReportStyle style, Replays replays) {
                         lines(ClaimList.lines(report, causes)),
                         TerminationText.ofUnclaimed(report, replays, style),
                         lines(notes),
-                        report.secondOpinion().map(TextReport::secondOpinion).orElse(""))
+                        report.secondOpinion()
+                                .map(it -> TextReport.secondOpinion(it, report.details()::words))
+                                .orElse(""))
                 .stream()
                 .filter(paragraph -> !paragraph.isEmpty())
                 .collect(Collectors.joining("\n"));

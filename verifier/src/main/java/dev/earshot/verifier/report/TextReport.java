@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -124,8 +125,8 @@ final class TextReport {
                 .filter(each -> each.outcome() == SecondOpinion.Outcome.CONTRADICTED)
                 .findFirst();
         if (contradicted.isPresent()) {
-            return report.protocol() + ": the second solver contradicts the proof of \""
-                    + contradicted.get().obligation() + "\"";
+            return report.protocol() + ": the second solver contradicts the proof of "
+                    + report.details().words(contradicted.get().obligation());
         }
         if (!report.refusals().isEmpty()) {
             String refuted = report.claims().stream()
@@ -236,12 +237,13 @@ final class TextReport {
             text.append('\n');
             notes.forEach(note -> text.append("note: ").append(note).append('\n'));
         }
-        report.secondOpinion().ifPresent(opinion -> text.append('\n').append(secondOpinion(opinion)));
+        report.secondOpinion()
+                .ifPresent(opinion -> text.append('\n').append(secondOpinion(opinion, report.details()::words)));
         return text.toString();
     }
 
     /** What a second solver says: what it confirms in one line, all else in one line each. */
-    static String secondOpinion(SecondOpinion opinion) {
+    static String secondOpinion(SecondOpinion opinion, UnaryOperator<String> words) {
         int trivial = opinion.count(SecondOpinion.Outcome.TRIVIAL);
         StringBuilder text = new StringBuilder("second solver: " + opinion.solver() + " confirms "
                 + opinion.count(SecondOpinion.Outcome.CONFIRMED) + " of "
@@ -258,13 +260,13 @@ final class TextReport {
             if (each.isDoubted()) {
                 boolean contradicted = each.outcome() == SecondOpinion.Outcome.CONTRADICTED;
                 text.append(contradicted ? "  CONTRADICTED  " : "  not confirmed  ")
-                        .append(each.obligation())
+                        .append(words.apply(each.obligation()))
                         .append(": ")
                         .append(each.why())
                         .append('\n');
             }
             if (each.quantified() > 0) {
-                text.append("  with quantifiers  " + each.obligation() + ": " + each.quantified() + " of "
+                text.append("  with quantifiers  " + words.apply(each.obligation()) + ": " + each.quantified() + " of "
                         + Columns.count(each.scripts(), "part") + "\n");
             }
         }
@@ -348,7 +350,7 @@ final class TextReport {
                     claim.name(),
                     claim.where().toString(),
                     remark(claim, limits(report, claim)));
-            claim.obligations().forEach(obligation -> row(obligations, claim, obligation));
+            claim.obligations().forEach(obligation -> row(obligations, report, claim, obligation));
         }
         Iterator<String> claimLines = claims.lines().iterator();
         Iterator<String> obligationLines = obligations.lines().iterator();
@@ -360,10 +362,10 @@ final class TextReport {
         return lines;
     }
 
-    private static void row(Columns columns, ClaimReport claim, ObligationReport obligation) {
+    private static void row(Columns columns, Report report, ClaimReport claim, ObligationReport obligation) {
         columns.row(
                 obligation.verdict().strength(),
-                obligation.name(),
+                report.details().words(obligation.name()),
                 obligation.where().toString(),
                 effort(obligation.effort()),
                 Columns.time(obligation.time()),
@@ -379,9 +381,9 @@ final class TextReport {
     }
 
     /** The obligations of a claim, one in each line. */
-    static String obligations(ClaimReport claim) {
+    static String obligations(Report report, ClaimReport claim) {
         Columns columns = new Columns(3, 4);
-        claim.obligations().forEach(obligation -> row(columns, claim, obligation));
+        claim.obligations().forEach(obligation -> row(columns, report, claim, obligation));
         return String.join("\n", columns.lines());
     }
 

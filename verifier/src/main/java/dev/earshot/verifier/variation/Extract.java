@@ -45,17 +45,21 @@ public final class Extract {
     /** The obligations, in the order in which reports show it. */
     public List<Goal> goals() {
         return obligations.stream()
-                .map(obligation ->
-                        new Goal(obligation.name(), obligation.claim(), Place.of(className, obligation.where())))
+                .map(obligation -> new Goal(
+                        obligation.name(),
+                        obligation.words(),
+                        obligation.claim(),
+                        Place.of(className, obligation.where())))
                 .toList();
     }
 
     /**
      * One obligation.
      *
-     * @param name what reports call it; unique in its algorithm
+     * @param name identifies it in its algorithm
+     * @param words what people read
      * @param claim the claim that it belongs to
      * @param where the line of the claim, or of the operation that must be defined
      */
-    public record Goal(String name, String claim, Place where) {}
+    public record Goal(String name, String words, String claim, Place where) {}
 }

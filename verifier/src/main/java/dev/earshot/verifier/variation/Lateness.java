@@ -28,7 +28,6 @@ import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
 import dev.earshot.verifier.prove.obligation.ComposedPhase;
-import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.Premises;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
@@ -330,7 +329,7 @@ public final class Lateness {
                                     isProved(way, session.model().rounds().get(each.round()), true)))
                     .filter(each -> !isProvedWithEarlierRounds(each))
                     .findFirst()
-                    .map(each -> ObligationWords.of(each, session.model()));
+                    .map(ProofObligation::located);
         }
 
         /** Each round of the phase up to that of the obligation is late or not, as it is in its own obligations. */

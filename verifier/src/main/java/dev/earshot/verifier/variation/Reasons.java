@@ -50,19 +50,19 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
      * Why one claim holds.
      *
      * @param claim its name
-     * @param open the obligations for which no proof was found
+     * @param open the words of the obligations for which no proof was found, by name
      * @param invariants the invariants and lemmas that its proofs used besides itself, by name, with the rounds of those
      *     proofs; a proof may use a premise in an earlier round of its phase
      * @param assumptions the same of assumptions and constraints
      */
     public record Reason(
             String claim,
-            List<String> open,
+            Map<String, String> open,
             Map<String, List<String>> invariants,
             Map<String, List<String>> assumptions) {
         /** Copies the lists. */
         public Reason {
-            open = List.copyOf(open);
+            open = Collections.unmodifiableMap(new LinkedHashMap<>(open));
             invariants = Collections.unmodifiableMap(new LinkedHashMap<>(invariants));
             assumptions = Collections.unmodifiableMap(new LinkedHashMap<>(assumptions));
         }
@@ -208,10 +208,10 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
                     .filter(each -> (each.isInvariant() || each.isLemma())
                             && !each.name().equals(claim))
                     .forEach(invariants::add);
-            List<String> open = new ArrayList<>();
+            Map<String, String> open = new LinkedHashMap<>();
             for (int i = 0; i < obligations.size(); i++) {
                 if (obligations.get(i).claim().equals(claim) && used.get(i).isEmpty()) {
-                    open.add(obligations.get(i).name());
+                    open.put(obligations.get(i).name(), obligations.get(i).located());
                 }
             }
             return new Reason(claim, open, used(claim, invariants), used(claim, given));

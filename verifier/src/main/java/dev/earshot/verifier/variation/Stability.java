@@ -22,10 +22,11 @@ public record Stability(List<Spread> obligations) {
     /**
      * One obligation over all seeds.
      *
+     * @param words what people read for it
      * @param efforts the solver's units, ascending, one for each seed
      * @param failing the seeds with which it was not proved
      */
-    public record Spread(String name, List<Long> efforts, List<Integer> failing) {
+    public record Spread(String words, List<Long> efforts, List<Integer> failing) {
         /** Copies the lists, and sorts the efforts. */
         public Spread {
             efforts = efforts.stream().sorted().toList();
@@ -64,9 +65,11 @@ public record Stability(List<Spread> obligations) {
     public static Stability of(Map<Integer, Report> bySeed) {
         Map<String, List<Long>> efforts = new LinkedHashMap<>();
         Map<String, List<Integer>> failing = new HashMap<>();
+        Map<String, String> words = new HashMap<>();
         bySeed.forEach((seed, report) -> report.claims().stream()
                 .flatMap(claim -> claim.obligations().stream())
                 .forEach(each -> {
+                    words.put(each.name(), report.details().words(each.name()));
                     efforts.computeIfAbsent(each.name(), name -> new ArrayList<>())
                             .add(each.effort());
                     if (!each.verdict().isGood()) {
@@ -75,7 +78,7 @@ public record Stability(List<Spread> obligations) {
                     }
                 }));
         return new Stability(efforts.keySet().stream()
-                .map(name -> new Spread(name, efforts.get(name), failing.getOrDefault(name, List.of())))
+                .map(name -> new Spread(words.get(name), efforts.get(name), failing.getOrDefault(name, List.of())))
                 .toList());
     }
 }

@@ -170,8 +170,8 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
         protocol.spec().assumptions().forEach(it -> kept.add(it.name()));
         protocol.spec().constraints().forEach(it -> kept.add(it.name()));
         return vacuous(verifier.verify(protocol.withClaims(spec -> spec.include(protocol.spec(), kept::contains))))
-                .map(name -> "the assumptions contradict each other: \"" + name
-                        + "\" is false for every n allowed; fix that first");
+                .map(words -> "the assumptions contradict each other: " + words
+                        + " is disproved for every n allowed; fix that first");
     }
 
     /** The obligation that assumptions are possible, if it is proved that they are not. */
@@ -180,7 +180,7 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
                 .filter(claim -> claim.kind().equals("assumption"))
                 .flatMap(claim -> claim.obligations().stream())
                 .filter(obligation -> obligation.verdict() instanceof Verdict.Vacuous)
-                .map(Report.ObligationReport::name)
+                .map(obligation -> report.details().words(obligation.name()))
                 .findFirst();
     }
 }

@@ -21,12 +21,13 @@ class SecondOpinionTextTest {
                 0,
                 0);
 
-        assertThat(TextReport.secondOpinion(opinion)).isEqualTo("""
+        assertThat(TextReport.secondOpinion(opinion, name -> '"' + name + "\" after init"))
+                .isEqualTo("""
                 second solver: cvc5 confirms 2 of 3 proofs, asked about 6 parts, 2 of them with quantifiers; \
                 1 other proof needed no solver
-                  with quantifiers  agreement: 1 of 3 parts
-                  not confirmed  integrity: no answer within 120 s
-                  with quantifiers  integrity: 1 of 1 part
+                  with quantifiers  "agreement" after init: 1 of 3 parts
+                  not confirmed  "integrity" after init: no answer within 120 s
+                  with quantifiers  "integrity" after init: 1 of 1 part
                 """);
     }
 }

@@ -199,8 +199,9 @@ class WeakeningTest {
 
         assertThat(found)
                 .extracting(each -> each.without().detail())
-                .containsOnly("the assumptions contradict each other: \"possible in Second: no-split, one is deaf in"
-                        + " Second\" is false for every n allowed; fix that first");
+                .containsOnly(
+                        "the assumptions contradict each other: the possibility of \"no-split\" and"
+                                + " \"one is deaf in Second\" in round Second is disproved for every n allowed; fix that first");
     }
 
     @Tag("medium")

@@ -210,9 +210,14 @@ final class SystemPrinter {
         for (GoodRoundChain chain : system.terminations()) {
             line("  termination \"" + chain.name() + "\" (" + chain.where() + ")");
             chain.start().ifPresent(this::claim);
-            for (GoodRoundChain.Link link : chain.links()) {
+            for (int i = 0; i < chain.links().size(); i++) {
+                GoodRoundChain.Link link = chain.links().get(i);
                 link.conditions().forEach(this::claim);
-                claim(link.reached());
+                if (link.reached().at().stream().allMatch(at -> at.formula().equals(Literal.TRUE))) {
+                    line("  end of good round " + (i + 1));
+                } else {
+                    claim(link.reached());
+                }
             }
         }
     }

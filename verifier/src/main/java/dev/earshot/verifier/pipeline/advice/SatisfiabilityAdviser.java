@@ -74,8 +74,8 @@ final class SatisfiabilityAdviser {
                 .reduce((earlier, later) -> later);
         return given.flatMap(trials::counterexample)
                 .map(state -> new SuggestedStep(
-                                "the heard-of sets of heardOf(…) do not satisfy all of: "
-                                        + open.obligation().name(),
+                                "the heard-of sets of heardOf(…) do not show "
+                                        + open.obligation().words(),
                                 "correct them for this state; they must satisfy all assumptions of the round together")
                         .of(
                                 Cause.CLAIM,

@@ -72,9 +72,8 @@ public final class SpecificationNotes {
                 .byObligation()
                 .forEach((obligation, decision) -> decision.shown()
                         .filter(how -> obligation.smallestGroup(how) > 1)
-                        .ifPresent(how ->
-                                notes.add("\"" + obligation.name() + "\" is known to be satisfiable only for some n: "
-                                        + how.goal().label())));
+                        .ifPresent(how -> notes.add(obligation.words() + " is proved only for some n: "
+                                + how.goal().label())));
         return notes;
     }
 

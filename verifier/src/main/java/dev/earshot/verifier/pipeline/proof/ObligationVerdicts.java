@@ -87,7 +87,7 @@ final class ObligationVerdicts {
         if (!round.isOutputRead()) {
             cures.add("return a value of the state from output(), and format it elsewhere");
         }
-        return "\"" + obligation.name() + "\" concerns code that verify cannot read, which may therefore throw; "
+        return "there is no proof of " + obligation.words() + ", since verify cannot read that code; "
                 + String.join("; ", cures);
     }
 

@@ -13,7 +13,6 @@ import dev.earshot.verifier.pipeline.proof.ObligationProver;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.obligation.ComposedObligation;
-import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.HashSet;
@@ -186,7 +185,7 @@ final class FirstOpenStep {
     }
 
     private String words(ProofObligation obligation) {
-        return ObligationWords.of(obligation, problem.system());
+        return obligation.located();
     }
 
     private void show(String goal, Optional<Trace> step, Set<String> unrelated, String advice) {

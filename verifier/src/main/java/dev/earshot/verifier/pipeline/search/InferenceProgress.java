@@ -7,7 +7,6 @@ import dev.earshot.verifier.pipeline.proof.ObligationDecisions;
 import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.runs.RunSearches.Suspicion;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
-import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.verdict.account.ClaimStatusTable;
 import java.util.ArrayList;
@@ -100,7 +99,7 @@ final class InferenceProgress implements InvariantSearchListener {
     public void pursues(ProofObligation obligation, LongSupplier spent) {
         spentSoFar = spent;
         pursued = Optional.of(obligation);
-        services.progress().resisting(ObligationWords.of(obligation, stated.system()), services.budget()::percentLeft);
+        services.progress().resisting(obligation.located(), services.budget()::percentLeft);
     }
 
     @Override

@@ -19,7 +19,6 @@ import dev.earshot.verifier.pipeline.proof.ProofProblem;
 import dev.earshot.verifier.pipeline.runs.RunSearches;
 import dev.earshot.verifier.pipeline.setup.VerificationServices;
 import dev.earshot.verifier.prove.cache.StoredTerm;
-import dev.earshot.verifier.prove.obligation.ObligationWords;
 import dev.earshot.verifier.prove.obligation.Obligations;
 import dev.earshot.verifier.prove.obligation.ProofObligation;
 import dev.earshot.verifier.prove.session.Session;
@@ -293,7 +292,7 @@ final class InvariantStrengthening<P extends RoundProcess<?, ?>> {
     private void tellOpen(InvariantSearch.FirstOpenGoal open, InvariantSearch.StopReason reason) {
         services.progress()
                 .gaveUp(
-                        ObligationWords.of(open.obligation(), stated.system()),
+                        open.obligation().located(),
                         OpenGoalExample.executed(stated, open),
                         open.unrelatedFields(),
                         advice(stated, reason(reason), NextStatement.forOpenGoal(open.obligation())));

@@ -118,8 +118,8 @@ final class MajorityVerdict {
         }
         return open.get().kind() == ProofObligation.Kind.IN_RANGE
                 ? unknown(
-                        "the claim also covers the runs that given and assume exclude, and for those it is not proved that, "
-                                + open.get().name(),
+                        "the claim also covers the runs that given and assume exclude, and for those there is no proof of "
+                                + open.get().words(),
                         "let the code itself keep the operands in range, as with Math.min, or compute the value only once"
                                 + " a majority is heard of; otherwise " + REMOVAL)
                 : unknown(

@@ -66,7 +66,7 @@ final class VerdictDerivation {
                         obligation,
                         new ObligationDecision(
                                 new ObligationReport(
-                                        obligation.name() + ", by the proof of " + part,
+                                        Obligations.byProofOf(part, obligation.name()),
                                         Place.of(className, obligation.where()),
                                         ObligationDecision.proved(system),
                                         0,

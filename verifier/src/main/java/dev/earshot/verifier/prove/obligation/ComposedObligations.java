@@ -99,6 +99,7 @@ public final class ComposedObligations {
                 single.kind(),
                 single.claim(),
                 single.name(),
+                single.words(),
                 single.where(),
                 single.round(),
                 List.of(rounds.sequent(own.name(), given, goal)),

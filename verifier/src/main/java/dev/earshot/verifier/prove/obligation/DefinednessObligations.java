@@ -194,15 +194,16 @@ final class DefinednessObligations {
     private void unread(OperationOrigin origin, RoundRelation relation) {
         out.accept(
                 new ProofObligation(
-                        Kind.DEFINED,
-                        Obligations.DEFINEDNESS,
-                        origin.code(relation.name()) + " is defined",
-                        relation.where(),
-                        relation.index(),
-                        List.of(),
-                        List.of(),
-                        origin,
-                        List.of()),
+                                Kind.DEFINED,
+                                Obligations.DEFINEDNESS,
+                                origin.code(relation.name()) + " is defined",
+                                relation.where(),
+                                relation.index(),
+                                List.of(),
+                                List.of(),
+                                origin,
+                                List.of())
+                        .inWords(words("nothing throws", origin, relation.name(), relation.index())),
                 Optional.empty());
     }
 
@@ -223,21 +224,35 @@ final class DefinednessObligations {
         requireInOrder(origin.stage(), sequent);
 
         ProofObligation obligation = integers.withRanges(new ProofObligation(
-                kind,
-                Obligations.DEFINEDNESS,
-                name,
-                each.where(),
-                round,
-                List.of(sequent),
-                sequent.hypotheses(),
-                origin,
-                List.of()));
+                        kind,
+                        Obligations.DEFINEDNESS,
+                        name,
+                        each.where(),
+                        round,
+                        List.of(sequent),
+                        sequent.hypotheses(),
+                        origin,
+                        List.of()))
+                .inWords(words(each.what(), origin, owner, round));
         out.accept(
                 counters.covers(each) ? obligation.ofUnreadCounter() : obligation,
                 // what the logic can express, such as the length of an array, may differ in the part's own reading
                 each.kind() == Definedness.Kind.MODELLED
                         ? Optional.empty()
                         : proving.or(() -> reuse.ofCode(origin, round, each)));
+    }
+
+    /** As in {@code "the option is present where get() is called" in round Vote}. */
+    private String words(String condition, OperationOrigin origin, String owner, int round) {
+        String ofRound = "round " + system.rounds().get(round).name();
+        String code = origin.code(owner);
+        return '"' + condition + "\" in "
+                + switch (origin) {
+                    case SEND, UPDATE, STATEMENT -> ofRound;
+                    case CONSTRAINT, INIT, GIVEN, ENOUGH -> code;
+                    case OUTPUT, STATE_CLAIM, START -> code + ", before " + ofRound;
+                    case ASSUMPTION, CONDITION, ENFORCED, STEP_CLAIM -> code + ", in " + ofRound;
+                };
     }
 
     /** No premise speaks of a result of the code in question, or of later code. Ranges are added only for what a sequent speaks of. */

@@ -163,7 +163,7 @@ public final class MajorityObligations {
                     .forEach(it -> mailboxes.add(new Labelled(it.label(), withConstants(it.formula()))));
             for (Definedness each : operations(round, integers)) {
                 Definedness reached = integers.inBegunRounds(place, each);
-                faithful(reached.with(withConstants(reached.condition())), round.name(), place, mailboxes)
+                faithful(reached.with(withConstants(reached.condition())), "round " + round.name(), place, mailboxes)
                         .ifPresent(all::add);
             }
         }
@@ -192,7 +192,7 @@ public final class MajorityObligations {
         boolean isNeeded = (each.isInRange() || each.kind() == Definedness.Kind.MODELLED)
                 && !system.counters().covers(each)
                 && !Tautology.isFound(goal, CASES);
-        String what = "in " + code + " at " + each.where() + ", " + each.what();
+        String what = '"' + each.what() + "\" in " + code + " (" + each.where() + ")";
         return isNeeded ? Optional.of(obligation(Kind.IN_RANGE, what, round, mailboxes, goal)) : Optional.empty();
     }
 

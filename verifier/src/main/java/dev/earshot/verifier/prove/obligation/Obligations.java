@@ -79,6 +79,11 @@ public final class Obligations {
         return system.settled().isEmpty() ? Map.of() : all(system).settled;
     }
 
+    /** The name or the words of a {@linkplain #settled settled} obligation in a report. */
+    public static String byProofOf(String part, String obligation) {
+        return obligation + ", by the proof of " + part;
+    }
+
     private static Obligations all(RoundSystem system) {
         Obligations made = new Obligations(system);
         made.given();
@@ -111,16 +116,35 @@ public final class Obligations {
         return premises.relation(round).name();
     }
 
+    /** As in {@code "agreement" after round Vote}. */
+    private String words(String claim, String when, int round) {
+        return quoted(claim) + " " + when + " round " + roundName(round);
+    }
+
+    private static String quoted(String name) {
+        return '"' + name + '"';
+    }
+
     private void add(
             Kind kind,
             String claim,
             String name,
+            String words,
             CodePlace where,
             int round,
             List<Sequent> alternatives,
             List<Labelled> consistent) {
         add(integers.withRanges(new ProofObligation(
-                kind, claim, name, where, round, alternatives, consistent, OperationOrigin.STATEMENT, List.of())));
+                        kind,
+                        claim,
+                        name,
+                        where,
+                        round,
+                        alternatives,
+                        consistent,
+                        OperationOrigin.STATEMENT,
+                        List.of()))
+                .inWords(words));
     }
 
     private void add(ProofObligation it) {
@@ -135,24 +159,6 @@ public final class Obligations {
 
     private void settleLast(String part) {
         settled.put(obligations.remove(obligations.size() - 1), part);
-    }
-
-    private void add(
-            Kind kind,
-            String claim,
-            String name,
-            CodePlace where,
-            int round,
-            List<Labelled> given,
-            String label,
-            Term goal) {
-        Sequent sequent = premises.sequent(name, given, label, goal);
-        add(kind, claim, name, where, round, List.of(sequent), sequent.hypotheses());
-    }
-
-    private void addGuided(
-            Kind kind, String claim, String name, GuidedClaim stated, int round, List<Labelled> given, Term goal) {
-        add(guided(kind, claim, name, stated, round, given, goal));
     }
 
     /**
@@ -195,7 +201,8 @@ public final class Obligations {
             start.add(new Labelled(given.name(), at.formula()));
             String name = "possible initially: " + given.name();
             Sequent sequent = new Sequent(name, start, new Labelled(given.name(), Literal.TRUE));
-            add(Kind.INITIAL, given.name(), name, given.where(), 0, List.of(sequent), start);
+            String words = "the possibility of " + quoted(given.name()) + " after init";
+            add(Kind.INITIAL, given.name(), name, words, given.where(), 0, List.of(sequent), start);
         }
     }
 
@@ -208,7 +215,8 @@ public final class Obligations {
             if (!stated.isEmpty()) {
                 String names = stated.stream().map(GuidedClaim::name).collect(Collectors.joining(", "));
                 String name = "possible in " + roundName(round) + ": " + names;
-                possible(stated.get(0).name(), name, stated, round, premises.at(round));
+                String all = stated.stream().map(GuidedClaim::name).collect(Collectors.joining("\" and \""));
+                possible(stated.get(0).name(), name, words(all, "in", round), stated, round, premises.at(round));
             }
             for (GuidedClaim assumption : stated) {
                 enforced(assumption, round);
@@ -221,15 +229,12 @@ public final class Obligations {
             List<Labelled> given = premises.at(round);
             given.addAll(premises.unenforceable(round));
             given.add(new Labelled(enforced.name(), enforced.formula(round)));
-            add(
-                    Kind.ENFORCED,
-                    assumption.name(),
-                    "enforced in " + roundName(round) + ": " + enforced.name() + " implies " + assumption.name(),
-                    enforced.where(),
-                    round,
-                    given,
-                    assumption.name(),
-                    assumption.at(round).orElseThrow().formula());
+            String claim = assumption.name();
+            String name = "enforced in " + roundName(round) + ": " + enforced.name() + " implies " + claim;
+            String words = words(claim, "in", round) + ", if it waits until " + quoted(enforced.name());
+            Sequent sequent = premises.sequent(
+                    name, given, claim, assumption.at(round).orElseThrow().formula());
+            add(Kind.ENFORCED, claim, name, words, enforced.where(), round, List.of(sequent), sequent.hypotheses());
         });
     }
 
@@ -251,7 +256,8 @@ public final class Obligations {
      * The conditions on heard-of sets are satisfiable together. The witnesses tried are the author's, then simple sets.
      * They have no altered messages, and are tried for all n and for all large enough n.
      */
-    private void possible(String claim, String name, List<GuidedClaim> stated, int round, List<Labelled> given) {
+    private void possible(
+            String claim, String name, String subject, List<GuidedClaim> stated, int round, List<Labelled> given) {
         Term condition = Terms.and(stated.stream()
                 .flatMap(it -> it.at(round).stream())
                 .map(GuidedClaim.At::formula)
@@ -288,7 +294,15 @@ public final class Obligations {
         List<Labelled> together = new ArrayList<>(given);
         together.addAll(premises.arrivals(round));
         together.add(new Labelled(name, condition));
-        add(Kind.POSSIBLE, claim, name, stated.get(0).where(), round, alternatives, together);
+        add(
+                Kind.POSSIBLE,
+                claim,
+                name,
+                "the possibility of " + subject,
+                stated.get(0).where(),
+                round,
+                alternatives,
+                together);
     }
 
     /** When p must hear of q, by each conjunct about all p and q that asks nothing else of heard-of sets. */
@@ -318,14 +332,9 @@ public final class Obligations {
     private void lemma(GuidedClaim lemma) {
         for (GuidedClaim.At at : lemma.at()) {
             String name = "lemma for " + roundName(at.round()) + ": " + lemma.name();
-            addGuided(
-                    Kind.KEPT,
-                    lemma.name(),
-                    name,
-                    lemma,
-                    at.round(),
-                    premises.stepping(at.round()),
-                    WitnessInstantiation.goal(lemma, at));
+            Term goal = WitnessInstantiation.goal(lemma, at);
+            add(guided(Kind.KEPT, lemma.name(), name, lemma, at.round(), premises.stepping(at.round()), goal)
+                    .inWords(words(lemma.name(), "in", at.round())));
         }
     }
 
@@ -338,7 +347,15 @@ public final class Obligations {
             String name = "initially: " + claim;
             Sequent sequent = new Sequent(
                     name, given, new Labelled(claim, system.initially(WitnessInstantiation.goal(invariant, at))));
-            add(Kind.INITIAL, claim, name, invariant.where(), 0, List.of(sequent), given);
+            add(
+                    Kind.INITIAL,
+                    claim,
+                    name,
+                    quoted(claim) + " after init",
+                    invariant.where(),
+                    0,
+                    List.of(sequent),
+                    given);
         });
         for (int round = 0; round < system.rounds().size(); round++) {
             Optional<GuidedClaim.At> after = invariant.at(next(round));
@@ -347,7 +364,8 @@ public final class Obligations {
                 String name = roundName(round) + " keeps: " + claim;
                 List<Labelled> given = premises.stepping(round);
                 given.addAll(reuse.atHandover(premises, round));
-                addGuided(Kind.KEPT, claim, name, invariant, round, given, goal);
+                add(guided(Kind.KEPT, claim, name, invariant, round, given, goal)
+                        .inWords(words(claim, "after", round)));
             }
         }
     }
@@ -358,23 +376,25 @@ public final class Obligations {
             String name = roundName(round) + ": " + claim.name();
             switch (claim.kind()) {
                 case PROPERTY, PROPERTY_SINCE_START ->
-                    addGuided(
-                            Kind.FOLLOWS,
-                            claim.name(),
-                            "at the start of " + name,
-                            claim,
-                            round,
-                            premises.at(round),
-                            WitnessInstantiation.goal(claim, at));
+                    add(guided(
+                                    Kind.FOLLOWS,
+                                    claim.name(),
+                                    "at the start of " + name,
+                                    claim,
+                                    round,
+                                    premises.at(round),
+                                    WitnessInstantiation.goal(claim, at))
+                            .inWords(words(claim.name(), "before", round)));
                 case STEP ->
-                    addGuided(
-                            Kind.STEP,
-                            claim.name(),
-                            "across " + name,
-                            claim,
-                            round,
-                            premises.across(round),
-                            WitnessInstantiation.goal(claim, at));
+                    add(guided(
+                                    Kind.STEP,
+                                    claim.name(),
+                                    "across " + name,
+                                    claim,
+                                    round,
+                                    premises.across(round),
+                                    WitnessInstantiation.goal(claim, at))
+                            .inWords(words(claim.name(), "in", round)));
                 case CONSTRAINT, ASSUMPTION, INVARIANT, INVARIANT_SINCE_START, REACHABLE, CONDITION, REACHED -> {}
             }
         }
@@ -389,7 +409,8 @@ public final class Obligations {
             reached.flatMap(claim -> claim.at(round).map(at -> new Labelled(claim.name(), at.formula())))
                     .ifPresent(from::add);
             String step = "good round " + (i + 1) + ", " + roundName(round) + ": ";
-            condition(chain, link, round, step, from);
+            String good = "good round " + (i + 1);
+            condition(chain, link, round, step, good + " of " + quoted(chain.name()), from);
 
             List<Labelled> given = premises.stepping(round);
             given.addAll(from);
@@ -401,6 +422,7 @@ public final class Obligations {
                             reuse.reached(chain, i),
                             WitnessInstantiation.goal(then, then.at(next(round)).orElseThrow())));
             add(guided(Kind.LINK, chain.name(), step + then.name(), then, round, given, goal)
+                    .inWords(quoted(chain.name()) + " in " + good)
                     .ofLink(i));
             reuse.ofLink(chain, i).ifPresent(this::settleLast);
             reached = Optional.of(link.reached());
@@ -408,7 +430,12 @@ public final class Obligations {
     }
 
     private void condition(
-            GoodRoundChain chain, GoodRoundChain.Link link, int round, String step, List<Labelled> from) {
+            GoodRoundChain chain,
+            GoodRoundChain.Link link,
+            int round,
+            String step,
+            String subject,
+            List<Labelled> from) {
         if (link.conditions().isEmpty()) {
             return;
         }
@@ -417,6 +444,6 @@ public final class Obligations {
         List<Labelled> given = premises.at(round);
         given.addAll(from);
         String names = link.conditions().stream().map(GuidedClaim::name).collect(Collectors.joining(", "));
-        possible(chain.name(), step + "possible: " + names, stated, round, given);
+        possible(chain.name(), step + "possible: " + names, subject, stated, round, given);
     }
 }

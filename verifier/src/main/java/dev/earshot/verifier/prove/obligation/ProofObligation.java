@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind why it is to be proved
  * @param claim the name of the claim that it belongs to
- * @param name what reports call it; unique in its algorithm
+ * @param name identifies it in its algorithm, and in files that programs read
+ * @param words what people read, with the author's names, as in {@code "agreement" after round Vote}
  * @param where the line of the claim, or of the operation that must be defined
  * @param round the place in the phase of the round it is about; of a property, of the round that starts
  * @param alternatives any of these being valid is enough; tried in order, usually one; none if the code that it is
@@ -32,6 +33,7 @@ public record ProofObligation(
         Kind kind,
         String claim,
         String name,
+        String words,
         CodePlace where,
         int round,
         List<Sequent> alternatives,
@@ -118,7 +120,7 @@ public record ProofObligation(
         ranges = List.copyOf(ranges);
     }
 
-    /** One that does not prove the claim of a good round. */
+    /** One whose name is in words, and that does not prove the claim of a good round. */
     public ProofObligation(
             Kind kind,
             String claim,
@@ -129,7 +131,40 @@ public record ProofObligation(
             List<Labelled> consistent,
             OperationOrigin origin,
             List<Labelled> ranges) {
-        this(kind, claim, name, where, round, alternatives, consistent, origin, ranges, OptionalInt.empty(), false);
+        this(
+                kind,
+                claim,
+                name,
+                name,
+                where,
+                round,
+                alternatives,
+                consistent,
+                origin,
+                ranges,
+                OptionalInt.empty(),
+                false);
+    }
+
+    /** Its words for a sentence. An operation has no name by which its author could find it, so its place follows. */
+    public String located() {
+        return origin == OperationOrigin.STATEMENT ? words : words + " (" + where + ")";
+    }
+
+    ProofObligation inWords(String text) {
+        return new ProofObligation(
+                kind,
+                claim,
+                name,
+                text,
+                where,
+                round,
+                alternatives,
+                consistent,
+                origin,
+                ranges,
+                link,
+                isOfUnreadCounter);
     }
 
     ProofObligation ofLink(int number) {
@@ -137,6 +172,7 @@ public record ProofObligation(
                 kind,
                 claim,
                 name,
+                words,
                 where,
                 round,
                 alternatives,
@@ -149,11 +185,11 @@ public record ProofObligation(
 
     ProofObligation ofUnreadCounter() {
         return new ProofObligation(
-                kind, claim, name, where, round, alternatives, consistent, origin, ranges, link, true);
+                kind, claim, name, words, where, round, alternatives, consistent, origin, ranges, link, true);
     }
 
     ProofObligation with(String unique, List<Sequent> sequents, List<Labelled> added) {
         return new ProofObligation(
-                kind, claim, unique, where, round, sequents, consistent, origin, added, link, isOfUnreadCounter);
+                kind, claim, unique, words, where, round, sequents, consistent, origin, added, link, isOfUnreadCounter);
     }
 }

@@ -165,7 +165,8 @@ class PremiseOrderTest {
                         .of(protocol, Progress.none())
                         .rounds())
                 .hasSize(2)
-                .allSatisfy(round -> assertThat(round.obstacle().orElseThrow()).contains("no overflow at PremiseOrderTest.java:75"));
+                .allSatisfy(round -> assertThat(round.obstacle().orElseThrow())
+                        .matches("no proof of \".* stays within int\" in .* \\(PremiseOrderTest.java:75\\)"));
     }
 
     private static int steps(Protocol<?> protocol, RoundSystem read, RoundSystem proved, List<ProofObligation> all) {
