@@ -167,6 +167,50 @@ class EverydayJavaTest {
                 .isInstanceOf(Verdict.Refuted.class);
     }
 
+    static final class Large extends Counting {
+        final int faults;
+        int total;
+        int rest;
+        int negative;
+        int share;
+        int[] offset = new int[0];
+
+        Large(int faults) {
+            this.faults = faults;
+        }
+
+        @Override
+        protected void init(Integer input) {
+            total = n() + 3;
+            rest = 5 * n() - faults;
+            negative = -2 * n();
+            share = id().index() == 0 ? 9 * n() : 3 * id().index() + n() / 2;
+            offset = new int[n()];
+            for (int i = 0; i < n(); i++) {
+                offset[i] = 2 * n() + i;
+            }
+        }
+
+        @Override
+        void hear(PidSet senders) {
+            boolean isEnough = 2 * senders.size() > total && rest > 0 && negative < 0 && share + offset[0] > 0;
+            seen = isEnough ? 1 : 0;
+        }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void a_constant_field_may_be_far_from_n_and_from_the_numbers_in_the_code() {
+        Protocol<Large> large = (Protocol<Large>) Protocol.of(Large.class, Map.of("faults", 1));
+
+        Report report = verify(large.withClaims(spec -> {
+            spec.constrain("large group", p -> p.n() >= 4 && p.faults >= 0 && p.faults < p.n());
+            EverydayJavaTest.<Large>atMost(1).specify(spec);
+        }));
+
+        assertThat(verdict(report, "bounded")).isInstanceOf(Verdict.Proved.class);
+    }
+
     @Test
     void a_field_that_a_round_may_write_is_not_taken_for_its_initial_value() {
         Report report = verify(Protocol.of(

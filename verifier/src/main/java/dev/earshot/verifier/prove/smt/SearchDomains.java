@@ -64,6 +64,7 @@ final class SearchDomains {
     /** The terms with which a quantified integer is compared. */
     private final Set<Term> limits = new LinkedHashSet<>();
 
+    private final ForcedValues forced;
     private final int n;
     private final TreeSet<Long> far = new TreeSet<>();
     private long smallest = -1;
@@ -94,6 +95,7 @@ final class SearchDomains {
         for (int count = FEW; count >= 2 && isTooLarge(); count--) {
             narrowed = count;
         }
+        forced = new ForcedValues(sequent, n, parameter -> List.copyOf(usual(parameter)));
     }
 
     /** The domains for a sequent as it was stated, which tell about what its search costs. */
@@ -309,6 +311,14 @@ final class SearchDomains {
     }
 
     private List<Long> ranging(Function function) {
+        Set<Long> range = usual(function);
+        if (!indices.contains(function)) {
+            range.addAll(forced.of(function));
+        }
+        return List.copyOf(range);
+    }
+
+    private TreeSet<Long> usual(Function function) {
         boolean fixed = function.role() == Role.PARAMETER && !isNarrowed();
         TreeSet<Long> range = new TreeSet<>();
         for (long i = fixed ? -1 : smallest(); i <= (fixed ? Math.max(largest(), n + 1) : largest()); i++) {
@@ -317,7 +327,7 @@ final class SearchDomains {
         if (!indices.contains(function)) {
             far().forEach(constant -> range.addAll(List.of(constant - 1, constant, constant + 1)));
         }
-        return List.copyOf(range);
+        return range;
     }
 
     /** Why finding nothing means little, if it does: the formulas speak of integers that are not searched. */
