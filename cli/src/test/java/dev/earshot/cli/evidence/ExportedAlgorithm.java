@@ -229,10 +229,9 @@ final class ExportedAlgorithm {
         String coordinators = TlaValues.function(IntStream.range(0, COORDINATORS)
                 .mapToObj(k -> k + " :> " + run.schedule().coordination().of(k).index()));
         for (int r = 0; r < run.states().size(); r++) {
-            List<List<Object>> state = run.states().get(r);
             List<HeardOfSets> rounds = run.schedule().rounds();
             HeardOfSets sets = r < rounds.size() ? rounds.get(r) : HeardOfSets.complete(bounds.n());
-            moments.add("[state |-> " + byProcess(p -> fields(run, state.get(p.index()))) + ", heard |-> "
+            moments.add("[state |-> " + TlaValues.state(system, run, r) + ", heard |-> "
                     + byProcess(p -> heard(sets, p)) + (r == 0 ? ", coord |-> " + coordinators : "") + "]");
         }
         return "<<" + String.join(",\n", moments) + ">>";
@@ -247,12 +246,6 @@ final class ExportedAlgorithm {
         return protocol.isAltered()
                 ? "[heard |-> " + heard + ", safe |-> " + TlaValues.set(sets.safelyHeard(p)) + "]"
                 : heard;
-    }
-
-    private String fields(Trace run, List<Object> values) {
-        return TlaValues.function(system.variables().stream()
-                .map(it -> '"' + it.name().replace('.', '_') + "\" :> "
-                        + TlaValues.of(values.get(run.fields().indexOf(it.name())), it.layout())));
     }
 
     /** Checks {@code TestSpec} of a module that adds these definitions to the exported one. */

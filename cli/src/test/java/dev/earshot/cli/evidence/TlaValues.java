@@ -4,8 +4,10 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.engine.values.CompositeValues;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.transition.Layout;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +22,19 @@ import java.util.stream.Stream;
 /** Writes the values of running code as a module has them. It shares no code with the printer that it checks. */
 final class TlaValues {
     private TlaValues() {}
+
+    /** The variable {@code state} after so many rounds of the run. */
+    static String state(RoundSystem system, Trace run, int rounds) {
+        List<List<Object>> state = run.states().get(rounds);
+        return function(
+                IntStream.range(0, state.size()).mapToObj(p -> p + " :> " + process(system, run, state.get(p))));
+    }
+
+    private static String process(RoundSystem system, Trace run, List<Object> values) {
+        return function(system.variables().stream()
+                .map(it -> '"' + it.name().replace('.', '_') + "\" :> "
+                        + of(values.get(run.fields().indexOf(it.name())), it.layout())));
+    }
 
     static String of(Object value, Layout layout) {
         if (layout instanceof Layout.Maybe maybe) {

@@ -14,9 +14,12 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.evidence.Evidence;
+import dev.earshot.verifier.evidence.RunBounds;
+import dev.earshot.verifier.logic.transition.RoundSystem;
 import dev.earshot.verifier.pipeline.setup.ProofArchive;
 import dev.earshot.verifier.tla.Check;
 import dev.earshot.verifier.tla.TlaExport;
@@ -32,6 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares exported modules with the code, by TLC. The inputs are the scheduled ones of the corpus, which has the catalogue.
- * {@code -Dtlc.inputs=logs,BenOr,/some/Vote.java} names others, and {@code -Dtlc.states=300} makes the searches shorter.
+ * {@code -Dtlc.inputs=logs,BenOr,/some/Vote.java} names others, and {@code -Dtlc.states=300000} makes the searches longer.
  */
 @Tag("slow")
 @Tag("tlc")
@@ -54,11 +59,8 @@ class TlcTest {
     /** The most states of a count. */
     static final int STATES = 1_000;
 
-    /** The most states of a search for a run that Earshot has. */
-    private static final int SEARCHED = Integer.getInteger("tlc.states", 300_000);
-
-    /** The most states of a search that should find nothing. */
-    private static final int SAMPLED = Math.min(SEARCHED, 3_000);
+    /** The most states of a search that is not led along a run. */
+    private static final int SEARCHED = Integer.getInteger("tlc.states", 3_000);
 
     @TempDir
     static Path folder;
@@ -170,16 +172,15 @@ class TlcTest {
         Evidence evidence = Evidence.of(protocol, Reader.create(), report, archive);
 
         evidence.tla().omissions().forEach(it -> System.out.println(input + ": not exported: " + it));
-        List<String> unfinished = new ArrayList<>();
         for (Check check : evidence.tla().checks()) {
             if (check.bounds().n() <= 3 && !listsAllLies(protocol, evidence.tla(), check)) {
                 Tlc.Output output = searched(evidence.tla(), check);
-                if (check.expectation() != Check.Expectation.NO_ERROR
+                boolean isLed = check.expectation() != Check.Expectation.NO_ERROR
                         && output.hasNoError()
-                        && output.states() >= SEARCHED) {
-                    System.out.println(input + ": " + check.configuration() + " is unfinished");
-                    unfinished.add(check.configuration());
-                    continue;
+                        && output.states() >= SEARCHED;
+                if (isLed) {
+                    RoundSystem system = archive.system(report).orElseThrow();
+                    output = searched(evidence.tla(), check, along(system, runOf(protocol, report, check)));
                 }
                 // a claim that is neither proved nor refuted may be false
                 boolean mayFail = check.expectation() != Check.Expectation.NO_ERROR || report.exitCode() != 0;
@@ -188,7 +189,8 @@ class TlcTest {
                         .as(check + "\n" + output.text())
                         .isTrue();
                 System.out.println(input + ": " + check.configuration() + " expects " + check.expectation() + ", TLC: "
-                        + (output.hasViolation() ? "a violation" : "no error in " + output.states() + " states"));
+                        + (output.hasViolation() ? "a violation" : "no error in " + output.states() + " states")
+                        + (isLed ? ", led along the run" : ""));
             }
         }
         if (evidence.scripts() > 0) {
@@ -202,7 +204,6 @@ class TlcTest {
             }
             assertThat(ScriptCheck.run(place, "cvc5")).isEqualTo(ScriptCheck.confirming(evidence.scripts()));
         }
-        assumeTrue(unfinished.isEmpty(), "TLC has not finished " + unfinished);
     }
 
     /** One state then takes seconds. */
@@ -212,12 +213,36 @@ class TlcTest {
                 && export.files().get(protocol.name() + ".tla").contains("Together(");
     }
 
+    /** The run from which the check has its bounds. */
+    private static Trace runOf(Protocol<?> protocol, Report report, Check check) {
+        return report.claims().stream()
+                .filter(it -> check.claim().map(it.name()::equals).orElse(it.verdict() instanceof Verdict.Refuted))
+                .map(it -> it.verdict() instanceof Verdict.Refuted refuted
+                        ? refuted.trace()
+                        : ((Verdict.Witnessed) it.verdict()).trace())
+                .filter(it -> RunBounds.of(protocol, it.schedule()).equals(check.bounds()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Allows only the states of the run. A violation that TLC finds among them, its whole search finds too, much later. */
+    private static String along(RoundSystem system, Trace run) {
+        return IntStream.range(0, run.states().size())
+                .mapToObj(round -> "state = " + TlaValues.state(system, run, round))
+                .collect(Collectors.joining("\n  \\/ "));
+    }
+
     private static Tlc.Output searched(TlaExport export, Check check) throws IOException, ReflectiveOperationException {
+        return searched(export, check, "TLCGet(\"distinct\") < " + SEARCHED);
+    }
+
+    private static Tlc.Output searched(TlaExport export, Check check, String constraint)
+            throws IOException, ReflectiveOperationException {
         Map<String, String> files = new HashMap<>(export.files());
         files.put(
                 "Test.tla",
-                "---- MODULE Test ----\nEXTENDS " + check.module() + "\nTestCap == TLCGet(\"distinct\") < "
-                        + (check.expectation() == Check.Expectation.NO_ERROR ? SAMPLED : SEARCHED) + "\n====\n");
+                "---- MODULE Test ----\nEXTENDS " + check.module() + ", Sequences\nTestCap == " + constraint
+                        + "\n====\n");
         files.put("Test.cfg", files.get(check.configuration() + ".cfg") + "CONSTRAINT TestCap\n");
         return tlc.check(files, "Test", "Test");
     }
