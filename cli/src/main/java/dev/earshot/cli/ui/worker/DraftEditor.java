@@ -48,7 +48,7 @@ final class DraftEditor {
 
     private final LoadedDraft loaded;
     private final ScheduleDraft draft;
-    /** The draft with its stopped processes, which only a cut keeps. */
+    /** The draft with its stopped processes, which only ending the run earlier keeps. */
     private final ScheduleDraft observed;
 
     private final RequestForm form;

@@ -108,16 +108,17 @@ final class LoadedDraft {
                     sets.isObserved() ? sets.stopped().bits() : null));
         }
         return new ScheduleDraft(
-                protocol.type().getName(),
-                schedule.parameters(),
-                schedule.inputs().stream().map(ValueText::of).toList(),
-                schedule.coordinators().stream().map(Pid::index).toList(),
-                schedule.coins().stream()
-                        .map(toss -> new ScheduleDraft.Coin(
-                                toss.round(), toss.process().index(), toss.outcome()))
-                        .toList(),
-                rounds,
-                schedule.start().map(moment -> start(protocol, moment)).orElse(null));
+                        protocol.type().getName(),
+                        schedule.parameters(),
+                        schedule.inputs().stream().map(ValueText::of).toList(),
+                        schedule.coordinators().stream().map(Pid::index).toList(),
+                        schedule.coins().stream()
+                                .map(toss -> new ScheduleDraft.Coin(
+                                        toss.round(), toss.process().index(), toss.outcome()))
+                                .toList(),
+                        rounds,
+                        schedule.start().map(moment -> start(protocol, moment)).orElse(null))
+                .withStopsAsCuts();
     }
 
     static ScheduleDraft.Start start(Protocol<?> protocol, Moment moment) {
@@ -142,7 +143,7 @@ final class LoadedDraft {
         return List.copyOf(texts);
     }
 
-    /** This run as one in which nobody stops. */
+    /** This run with its stopped processes cut off. */
     LoadedDraft unobserved() {
         return draft.equals(draft.unobserved()) ? this : new LoadedDraft(protocol, draft.unobserved(), progress);
     }

@@ -37,8 +37,7 @@ final class ProcessMarks {
         if (draft.n() == 1 || unheardFrom(p) > rounds) {
             return false;
         }
-        Long stopped = draft.rounds().get(rounds - 1).stopped();
-        if (draft.onward().cutsOff(rounds, p) || (stopped != null && (stopped >>> p & 1) != 0)) {
+        if (draft.onward().cutsOff(rounds, p) || draft.rounds().get(rounds - 1).hasStopped(p)) {
             return true;
         }
         int since = run.loop().map(loop -> loop.first()).orElse(run.synchronous() ? rounds : 0);

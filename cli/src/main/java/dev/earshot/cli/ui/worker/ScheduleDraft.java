@@ -84,6 +84,10 @@ public record ScheduleDraft(
             return matrix.charAt(place) == '1';
         }
 
+        boolean hasStopped(int process) {
+            return stopped != null && (stopped >>> process & 1) != 0;
+        }
+
         /** This round without the messages that are not let through, given the receiver and then the sender. */
         Round within(int n, BiPredicate<Integer, Integer> lets) {
             return new Round(
@@ -149,11 +153,28 @@ public record ScheduleDraft(
         return withRounds(rounds.subList(0, Math.min(count, rounds.size()))).withOnward(OnwardPresets.NONE);
     }
 
-    /** The run as one in which nobody stops, since an edited run did not occur. */
+    /** The run in which each stopped process is cut off instead, since an edited run did not occur. */
     ScheduleDraft unobserved() {
         return withRounds(rounds.stream()
-                .map(round -> round.stopped() == null ? round : new Round(round.matrix(), round.lies()))
+                .map(round -> round.stopped() == null
+                        ? round
+                        : round.within(n(), (p, q) -> p.equals(q) || !round.hasStopped(p)))
                 .toList());
+    }
+
+    /** The draft with a preset that cuts off each process from the round in which it stops for good. */
+    ScheduleDraft withStopsAsCuts() {
+        OnwardPresets presets = onward;
+        for (int p = 0; p < n(); p++) {
+            int from = rounds.size();
+            while (from > 0 && rounds.get(from - 1).hasStopped(p)) {
+                from--;
+            }
+            if (from < rounds.size()) {
+                presets = presets.and(new OnwardPresets.Preset(OnwardPresets.Kind.CUT, from, p, ""));
+            }
+        }
+        return withOnward(presets);
     }
 
     ScheduleDraft withRounds(List<Round> others) {

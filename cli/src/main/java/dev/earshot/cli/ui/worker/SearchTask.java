@@ -44,7 +44,7 @@ final class SearchTask {
     }
 
     static Done find(LoadedDraft loaded, RequestForm form) {
-        return find(loaded.protocol(), loaded, form);
+        return find(loaded.protocol(), loaded.unobserved(), form);
     }
 
     private static <P extends RoundProcess<?, ?>> Done find(

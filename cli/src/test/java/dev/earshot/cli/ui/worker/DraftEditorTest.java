@@ -12,7 +12,9 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.toy.ToyOneThirdRule;
 import dev.earshot.specs.toy.ToyUniformVoting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -80,7 +82,7 @@ class DraftEditorTest {
     }
 
     @Test
-    void a_stopped_process_stays_so_when_its_run_is_opened_or_cut_and_goes_on_when_it_is_edited() {
+    void a_stopped_process_stays_so_when_its_run_is_opened_or_ended_and_is_cut_off_when_it_is_edited() {
         Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
         HeardOfSets alone = HeardOfSets.same(2, PidSet.of(Pid.of(1))).observed(PidSet.of(Pid.of(0)));
         Schedule kept = new Schedule(
@@ -99,7 +101,40 @@ class DraftEditorTest {
                         .cells()
                         .get(0)
                         .changed())
-                .isNotEmpty();
+                .isEmpty();
+        assertThat(edited.rounds().get(0).matrix()).isEqualTo("0001");
+    }
+
+    @Test
+    void no_edit_or_search_revives_a_stopped_process_until_all_hear_all_to_the_end() {
+        Protocol<?> protocol = Protocol.of(ToyOneThirdRule.class, Map.of());
+        PidSet first = PidSet.of(Pid.of(0));
+        HeardOfSets nobody = HeardOfSets.same(4, PidSet.empty()).observed(PidSet.empty());
+        HeardOfSets others = HeardOfSets.same(4, PidSet.all(4).minus(first)).observed(first);
+        Schedule kept = new Schedule(
+                protocol.type().getName(),
+                Map.of(),
+                List.of(0, 1, 2, 3),
+                List.of(),
+                List.of(),
+                List.of(nobody, others));
+        LoadedDraft loaded = new LoadedDraft(protocol, LoadedDraft.draft(protocol, kept), step -> {});
+        List<ScheduleDraft> continued =
+                new ArrayList<>(SearchTask.find(loaded, RequestForm.parse("at=2&aim=decide&claim=&label="))
+                        .drafts());
+
+        for (String edit : List.of("add&count=2", "split&at=2&process=2", "hear&at=1&from=1&to=2")) {
+            continued.add(new DraftEditor(loaded, RequestForm.parse("edit=" + edit)).apply());
+        }
+        ScheduleDraft revived = new DraftEditor(loaded, RequestForm.parse("edit=all&at=2&onward=1")).apply();
+
+        assertThat(continued)
+                .hasSize(4)
+                .allSatisfy(draft -> assertThat(
+                                draft.rounds().subList(1, draft.rounds().size()))
+                        .allSatisfy(round -> assertThat(round.matrix()).matches(".000(0...){3}")));
+        assertThat(revived.rounds().get(1).matrix()).doesNotContain("0");
+        assertThat(revived.onward().cutsOff(2, 0)).isFalse();
     }
 
     @Test
