@@ -146,7 +146,9 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
         asked.get(protocol.roundOrder().place(round)).forEach((name, claim) -> {
             int[] count = counts.computeIfAbsent(name, key -> new int[2]);
             count[1]++;
-            if (run.satisfied(claim::holds)) {
+            // a stopped process breaks no assumption, and does nothing for a good round
+            boolean isAssumed = assumptions.stream().anyMatch(it -> it.name().equals(name));
+            if (run.satisfied(claim::holds) && (isAssumed || run.satisfiedByRunning(claim::holds))) {
                 count[0]++;
                 held.add(name);
             }

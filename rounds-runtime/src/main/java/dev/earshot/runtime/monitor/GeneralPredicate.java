@@ -36,7 +36,7 @@ enum GeneralPredicate {
             case MAJORITY -> 2 * fewestHeard(sets) > n;
             case TWO_THIRDS -> 3 * fewestHeard(sets) > 2 * n;
             case NON_EMPTY_KERNEL -> !sets.kernel().isEmpty();
-            case UNIFORM -> count(sets, sets.of(Pid.of(0))::equals) == n;
+            case UNIFORM -> count(sets, set -> !set.equals(sets.of(Pid.of(0)))) == 0;
             case COMPLETE -> fewestHeard(sets) == n;
             case COORDINATOR -> 2 * count(sets, set -> set.contains(turn % n)) > n;
         };
@@ -61,17 +61,19 @@ enum GeneralPredicate {
 
     private static boolean allMeet(HeardOfSets sets) {
         for (int p = 0; p < sets.n(); p++) {
-            if (count(sets, sets.of(Pid.of(p))::meets) < sets.n()) {
+            if (count(sets, Predicate.not(sets.of(Pid.of(p))::meets)) > 0) {
                 return false;
             }
         }
         return true;
     }
 
+    /** The running processes whose sets pass the test. The set of a stopped one is a copy of one of theirs. */
     private static int count(HeardOfSets sets, Predicate<PidSet> test) {
+        PidSet stopped = sets.stopped();
         int count = 0;
         for (int p = 0; p < sets.n(); p++) {
-            count += test.test(sets.of(Pid.of(p))) ? 1 : 0;
+            count += !stopped.contains(p) && test.test(sets.of(Pid.of(p))) ? 1 : 0;
         }
         return count;
     }

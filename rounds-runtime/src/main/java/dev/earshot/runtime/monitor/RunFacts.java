@@ -15,8 +15,9 @@ import java.util.Optional;
 /**
  * Which assumptions one run kept, and so what the proofs of its algorithm say of it.
  *
- * <p>Predicates are evaluated on the heard-of sets that {@link RunRecord#toSchedule} gives: a process that has stopped
- * is a silent listener there: it hears what a running one hears, and nobody hears it.
+ * <p>Predicates are counted on the heard-of sets of the running processes: one that has stopped hears nobody, and need
+ * not hear anybody. Assumptions and good phases are judged on the lock-step run of {@link RunRecord#toSchedule}, which
+ * no running process can tell from the actual run.
  *
  * @param n the number of processes
  * @param safety the names of the claims that hold as long as the assumptions do

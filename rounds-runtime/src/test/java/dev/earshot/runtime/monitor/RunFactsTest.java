@@ -3,6 +3,7 @@ package dev.earshot.runtime.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.core.Cause;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Protocol;
@@ -92,6 +93,29 @@ class RunFactsTest {
         assertThat(broken.broken()).contains(new RunFacts.Broken("no-split", 1));
         assertThat(String.join("\n", broken.lines()))
                 .contains("the assumption no-split broke in round 2, so the proofs do not cover this run");
+    }
+
+    @Test
+    void a_stopped_process_is_not_counted_among_those_who_hear_and_need_not_hear() {
+        Protocol<ToyOneThirdRule<Integer>> protocol = Protocol.of(
+                () -> new ToyOneThirdRule<Integer>(),
+                spec -> spec.termination("good rounds")
+                        .when("p2 hears somebody", g -> g.heardCount(g.at(Pid.of(2))) > 0)
+                        .when("two hear two", g -> g.count(p -> g.heardCount(p) == 2) >= 2)
+                        .when("each hears somebody", g -> g.forAll(p -> g.heardCount(p) > 0))
+                        .then("anything", g -> true));
+
+        RunFacts facts = RunFacts.of(
+                protocol,
+                record(
+                        protocol,
+                        List.of(3, 1, 2),
+                        process(Cause.TIMEOUT, set(0b011)),
+                        process(Cause.TIMEOUT, set(0b010)),
+                        process(Cause.TIMEOUT)));
+
+        assertThat(facts.rounds().get(0).held())
+                .containsExactly("non-empty", "no-split", "non-empty-kernel", "each hears somebody");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.earshot.specs.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Term;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -24,8 +25,10 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     }
 
     private final List<P> processes;
-    /** The same; a quantifier over them needs no iterator. */
+    /** The same, as an array. */
     private final P[] array;
+    /** Those over which a quantifier ranges; it needs no iterator. */
+    private P[] range;
 
     /** Null where nobody wants to know. */
     private AliveQuery aliveQuery;
@@ -43,6 +46,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     public GlobalState(List<P> processes, int roundsPerPhase, int round, PidSet alive) {
         this.processes = List.copyOf(processes);
         this.array = (P[]) processes.toArray(new RoundProcess<?, ?>[processes.size()]);
+        this.range = array;
         this.roundsPerPhase = roundsPerPhase;
         at(round, alive);
     }
@@ -58,6 +62,15 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     /** Adds the heard-of sets of the round that starts here; null takes them away. */
     public GlobalState<P> hearing(HeardOfSets heardOf) {
         this.heardOf = heardOf;
+        return this;
+    }
+
+    /** Takes these processes out of the range of the quantifiers. */
+    GlobalState<P> without(PidSet left) {
+        this.range = processes.stream()
+                .filter(process -> !left.contains(process.id()))
+                .toList()
+                .toArray(Arrays.copyOf(array, 0));
         return this;
     }
 
@@ -107,7 +120,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     @Override
     public boolean exists(Condition<P> condition) {
         int mark = mark();
-        for (P process : array) {
+        for (P process : range) {
             if (condition.holds(process)) {
                 forget(mark);
                 return true;
@@ -125,7 +138,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     /** The first process of which the condition has this outcome; noted when a false claim is explained. */
     private P first(Condition<P> condition, boolean outcome) {
         int mark = mark();
-        for (P process : array) {
+        for (P process : range) {
             if (condition.holds(process) == outcome) {
                 if (witnesses != null) {
                     witnesses.add(mark, process.id());
@@ -152,7 +165,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     public int count(Condition<P> condition) {
         int mark = mark();
         int count = 0;
-        for (P process : array) {
+        for (P process : range) {
             if (condition.holds(process)) {
                 count++;
             }
@@ -164,7 +177,7 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
     @Override
     public <V> boolean existsValue(Term<P, V> term, Condition<V> condition) {
         int mark = mark();
-        for (P process : array) {
+        for (P process : range) {
             if (condition.holds(term.of(process))) {
                 forget(mark);
                 return true;

@@ -427,6 +427,22 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Evaluates a condition on the last round without the sets that are made up for stopped processes. Those hear nobody,
+     * and no quantifier ranges over them. True if no process has stopped, or if the condition throws on such a round.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean satisfiedByRunning(Predicate<Global<P>> condition) {
+        try {
+            return before.known().stopped().isEmpty()
+                    || condition.test(observed().deafBefore());
+        } catch (ProtocolException e) {
+            return true;
+        }
+    }
+
+    /**
      * Whether the last round kept the assumption. What is made up for a stopped process does not break it.
      *
      * @throws ProtocolException if the code of the assumption threw

@@ -322,6 +322,14 @@ final class ObservedStates<P extends RoundProcess<?, ?>> {
         return new Cut<>(replaced.apply(run.earlier()).hearing(heard), replaced.apply(run.now()));
     }
 
+    /** The state before the last round, in which the stopped processes hear nobody, and quantifiers pass them over. */
+    Global<P> deafBefore() {
+        GlobalState<P> before = run.earlier();
+        return state(before.processes(), before.round(), before.alive())
+                .without(heard.stopped())
+                .hearing(rehear(heard, p -> PidSet.empty()));
+    }
+
     /** The running processes as they are now and the stopped ones as they ended, as if in this round. */
     private Cut<P> real(int round) {
         GlobalState<P> before = run.earlier();
