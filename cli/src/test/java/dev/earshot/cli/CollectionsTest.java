@@ -229,7 +229,9 @@ class CollectionsTest {
                 in.forEach(seen::addAll);
                 sawChange = old.size() != before;
                 old = fault == 1 && in.isEmpty() ? seen : new HashSet<>(seen);
-                first = (fault == 2 ? Set.copyOf(seen) : seen).iterator().next();
+                first = (fault == 2 || (fault == 4 && seen.size() > 2) ? Set.copyOf(seen) : seen)
+                        .iterator()
+                        .next();
                 if (fault == 3) {
                     first = new HashSet<>(List.of(Side.values())).toString().hashCode();
                 }
@@ -272,6 +274,7 @@ class CollectionsTest {
 
         assertThat(HashOrderCheck.dependence(flood(0, spec -> {}))).isEmpty();
         assertThat(HashOrderCheck.dependence(flood(3, spec -> {}))).contains(dependence);
+        assertThat(HashOrderCheck.dependence(flood(4, spec -> {}))).contains(dependence);
         for (String command : List.of(
                 "explore " + flood + " -P fault=2 --n 2",
                 "simulate " + flood + " -P fault=2 --n 2 --limit 20ms",

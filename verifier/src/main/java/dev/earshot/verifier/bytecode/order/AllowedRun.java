@@ -31,7 +31,7 @@ record AllowedRun(int seed, int values, List<Integer> inputs, List<HeardOfSets> 
     private static final int PHASES = 3;
     private static final int TRIES = 100;
 
-    /** For conditions on inputs that two values do not meet. */
+    /** For conditions on inputs that fewer values do not meet. */
     private static final int MOST_VALUES = 16;
 
     /** @throws IllegalArgumentException if no inputs are found */
@@ -40,10 +40,11 @@ record AllowedRun(int seed, int values, List<Integer> inputs, List<HeardOfSets> 
                 .filter(size -> protocol.brokenConstraint(size).isEmpty())
                 .findFirst()
                 .orElse(4);
-        for (int values : List.of(2, MOST_VALUES)) {
-            List<AllowedRun> runs = IntStream.range(0, RUNS)
-                    .boxed()
-                    .flatMap(seed -> drawn(protocol, n, values, seed).stream())
+        // two values give ties and majorities, and n values give sets of every size
+        for (List<Integer> counts : List.of(List.of(2, n), List.of(MOST_VALUES))) {
+            List<AllowedRun> runs = counts.stream()
+                    .flatMap(values ->
+                            IntStream.range(0, RUNS).boxed().flatMap(seed -> drawn(protocol, n, values, seed).stream()))
                     .toList();
             if (!runs.isEmpty()) {
                 return runs;
