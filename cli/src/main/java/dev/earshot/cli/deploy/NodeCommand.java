@@ -55,6 +55,8 @@ public final class NodeCommand implements Command {
     @Override
     public Exit run(Console console) throws InterruptedException {
         GroupConfig group = file.read(console);
+        // refuses a wrong name before the verification, which can take minutes
+        group.indexOf(process);
         Protocol<?> algorithm = file.protocol(console, group, protocol);
         if (algorithm.spec().synchrony() == dev.earshot.specs.Spec.Synchrony.SYNCHRONOUS
                 && !group.policy().synchronousAcknowledged()) {
