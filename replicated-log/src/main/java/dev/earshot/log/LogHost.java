@@ -200,12 +200,14 @@ public final class LogHost implements AutoCloseable {
 
         /**
          * Decides each slot by this consensus protocol. It is generic in its values, and claims agreement under all
-         * heard-of sets. The log does not prove that claim: verify it.
+         * heard-of sets and for all inputs. The log does not prove that claim: verify it.
          *
          * @throws dev.earshot.specs.ProtocolException if its declarations show that it is no such protocol
          */
         public Builder protocol(Protocol<?> protocol) {
-            this.protocol = SlotProtocol.of(Objects.requireNonNull(protocol, "protocol"));
+            SlotProtocol slots = SlotProtocol.of(Objects.requireNonNull(protocol, "protocol"));
+            slots.requireAnyInput();
+            this.protocol = slots;
             return this;
         }
 
@@ -388,7 +390,6 @@ public final class LogHost implements AutoCloseable {
             HostSettings settings = new HostSettings(
                     timeout.toNanos(), patience.toNanos(), drift, snapshotBytes, HostSettings.shareOfHeap());
             HostSetup setup = new HostSetup(settings, slots, pendingBytes, notices, observers, LogException::stopped);
-            setup.warnOfGivenConditions();
             setup.warnOfUnmutedLog();
             return setup;
         }

@@ -226,21 +226,19 @@ class LogHostTest {
     }
 
     @Test
-    void a_protocol_that_restricts_its_inputs_gets_a_warning() {
-        List<String> notices = new ArrayList<>();
+    void a_protocol_that_restricts_its_inputs_is_refused() {
         Protocol<LastVoting<Integer>> plain = Protocol.of(LastVoting<Integer>::new);
         Protocol<LastVoting<Integer>> restricted = plain.withClaims(spec -> {
             spec.include(plain.spec(), name -> true);
             spec.given("nobody has decided", g -> g.none(p -> p.decided()));
         });
 
-        builder().notices(notices::add).protocol(plain).setup(3);
-        builder().notices(notices::add).protocol(restricted).setup(3);
+        builder().protocol(plain).setup(3);
 
-        assertThat(notices)
-                .containsExactly(
-                        "LastVoting is claimed to be safe only given \"nobody has decided\", but a log accepts"
-                                + " arbitrary inputs, so members may disagree; verify it without that condition, as log serve does");
+        assertThatThrownBy(() -> builder().protocol(restricted))
+                .hasMessage(
+                        "LastVoting cannot decide the slots of a log: it is claimed to be safe only given"
+                                + " \"nobody has decided\", and a log has arbitrary inputs; remove that from its claims, and verify it");
     }
 
     private static void assertRefused(ThrowingCallable call, String message) {

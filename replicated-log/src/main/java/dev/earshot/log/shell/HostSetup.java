@@ -46,17 +46,6 @@ public record HostSetup(
         }
     }
 
-    /** A log chooses the inputs of its slots, so a proof that restricts them does not cover it. */
-    public void warnOfGivenConditions() {
-        for (var given : protocol.protocol().spec().given()) {
-            report(
-                    protocol.protocol().name() + " is claimed to be safe only given \"" + given.name()
-                            + "\", but a log accepts arbitrary inputs, so members may disagree;"
-                            + " verify it without that condition, as log serve does",
-                    null);
-        }
-    }
-
     /** Warns if the runs for the identity may reach the algorithm's log. */
     public void warnOfUnmutedLog() {
         PrintedLines.warningOfUnmutedLog(protocol.protocol().type()).ifPresent(warning -> {

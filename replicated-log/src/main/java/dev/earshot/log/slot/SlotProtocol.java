@@ -116,6 +116,21 @@ public final class SlotProtocol {
                 .orElse(checked);
     }
 
+    /**
+     * For whoever relies on the protocol's own claims, and has not verified it without their premises.
+     *
+     * @throws ProtocolException if the claims cover only some inputs
+     */
+    public void requireAnyInput() {
+        List<String> given = protocol.spec().given().stream()
+                .map(it -> '"' + it.name() + '"')
+                .toList();
+        require(
+                given.isEmpty(),
+                "it is claimed to be safe only given " + String.join(", ", given)
+                        + ", and a log has arbitrary inputs; remove that from its claims, and verify it");
+    }
+
     private SlotProtocol tried(int n) {
         try {
             int round = FirstPhaseProbe.proposal(this, n);

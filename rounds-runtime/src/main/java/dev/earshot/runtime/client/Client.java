@@ -80,6 +80,7 @@ public final class Client implements AutoCloseable {
 
     private final GroupConfig config;
     private final Settings settings;
+    private final Protocol<?> protocol;
     private final Wire wire;
     private final Optional<Tls> tls;
     private final Connection[] connections;
@@ -92,6 +93,7 @@ public final class Client implements AutoCloseable {
     private Client(GroupConfig config, Protocol<?> protocol, Settings settings) {
         this.config = config;
         this.settings = settings;
+        this.protocol = protocol;
         this.wire = new Wire(config.name(), config.n(), config.groups(), protocol, settings.values(), false);
         this.tls = config.tls(Tls.CLIENT, settings.insecure(), notice -> {});
         this.connections = new Connection[config.n()];
@@ -154,7 +156,7 @@ public final class Client implements AutoCloseable {
      *
      * @return the outcomes, when all connected members have answered. It is cancelled if the client is closed
      *     before.
-     * @throws IllegalArgumentException if the inputs are not n, or cannot be sent
+     * @throws IllegalArgumentException if the inputs are not n, violate a {@code given}, or cannot be sent
      */
     public synchronized CompletionStage<Decisions<Object>> propose(long instance, List<?> inputs) {
         return proposeWatching(instance, inputs, () -> {});
@@ -173,6 +175,9 @@ public final class Client implements AutoCloseable {
         }
         Frame.Input[] all = new Frame.Input[config.n()];
         Arrays.setAll(all, p -> wire.input(p, settings.group(), instance, inputs.get(p)));
+        if (!protocol.spec().given().isEmpty()) {
+            protocol.requireGiven(inputs);
+        }
         if (closed.getCount() == 0) {
             return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
         }

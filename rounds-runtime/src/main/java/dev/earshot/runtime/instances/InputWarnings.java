@@ -16,8 +16,8 @@ public final class InputWarnings {
             String conditions = protocol.spec().given().stream()
                     .map(it -> '"' + it.name() + '"')
                     .collect(Collectors.joining(", "));
-            warnings.add("cannot check " + conditions + ", since it sees only its own input; the proofs of "
-                    + protocol.name() + " do not cover inputs that violate that, so "
+            warnings.add("can check only its own input against " + conditions + "; the proofs of "
+                    + protocol.name() + " do not cover inputs that violate that together, so "
                     + (sharesInputs
                             ? "make sure that it also holds when several processes take the same proposal"
                             : "check them before you propose"));

@@ -13,6 +13,7 @@ import dev.earshot.runtime.member.SendableValues;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Inputs;
+import dev.earshot.specs.lockstep.OwnInputCheck;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
@@ -81,6 +82,7 @@ public final class Wire {
     private final Codec<Object> inputs;
     private final Codec<Object> outputs;
     private final Inputs rules;
+    private final OwnInputCheck<?> given;
     private final SendableValues sendable;
 
     /**
@@ -104,6 +106,7 @@ public final class Wire {
         this.inputs = Codec.ofInputs(protocol, values);
         this.outputs = Codec.ofOutputs(protocol, values);
         this.rules = protocol.inputs();
+        this.given = new OwnInputCheck<>(protocol);
         this.sendable = new SendableValues(messages, outputs, values);
         this.identity = identity;
         this.trailers = new HelloTrailerFormat(identity);
@@ -352,6 +355,7 @@ public final class Wire {
         requireInstance("propose", group, instance);
         Object own = rules.copy(value, process);
         rules.require(own, process, n);
+        given.require(own, process, n);
         byte[] bytes;
         Object copy;
         try {

@@ -130,7 +130,7 @@ class BeyondTheModelTest {
 
     private List<String> warningsOfP0() {
         return group.notices.stream()
-                .filter(it -> it.startsWith("p0 cannot check"))
+                .filter(it -> it.startsWith("p0 can check only"))
                 .toList();
     }
 
@@ -194,13 +194,22 @@ class BeyondTheModelTest {
     }
 
     @Test
-    void a_member_warns_that_it_cannot_check_a_condition_on_inputs() {
+    void a_member_warns_that_it_cannot_check_the_inputs_of_the_others() {
         start(Protocol.of(Listing::new, spec -> spec.given("inputs differ", g -> g.distinct(p -> p.x) == g.n())));
 
         assertThat(warningsOfP0())
                 .containsExactly(
-                        "p0 cannot check \"inputs differ\", since it sees only its own input;"
-                                + " the proofs of Listing do not cover inputs that violate that, so check them before you propose");
+                        "p0 can check only its own input against \"inputs differ\";"
+                                + " the proofs of Listing do not cover inputs that violate that together, so check them before you propose");
+    }
+
+    @Test
+    void a_member_refuses_an_input_that_violates_a_condition_by_itself() {
+        start(Protocol.of(Listing::new, spec -> spec.given("binary", g -> g.forAll(p -> p.x == 0 || p.x == 1))));
+
+        assertThatThrownBy(() -> group.decide(1, 2))
+                .hasMessageContaining("the input 2 of p0 violates the precondition \"binary\" of Listing,"
+                        + " so the claims do not cover such a run");
     }
 
     @Test

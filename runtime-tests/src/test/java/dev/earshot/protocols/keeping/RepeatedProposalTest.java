@@ -46,6 +46,20 @@ class RepeatedProposalTest {
     }
 
     @Test
+    void a_client_refuses_inputs_that_violate_a_condition_together() throws IOException, InterruptedException {
+        GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, ""));
+        Protocol<LastVoting<Integer>> protocol = Protocol.of(
+                LastVoting<Integer>::new, spec -> spec.given("three processes", g -> g.count(p -> true) == 3));
+        var settings = new Client.Settings(Integer.class, PidSet.all(2), 0, Duration.ZERO, false);
+
+        try (Client client = Client.connect(group, protocol, settings)) {
+            assertThatThrownBy(() -> client.propose(1, List.of(7, 8)))
+                    .hasMessage("the inputs 7,8 of LastVoting violate the precondition \"three processes\","
+                            + " so the claims do not cover such a run");
+        }
+    }
+
+    @Test
     void a_remembered_result_that_differs_is_not_hidden() {
         Outcome<Integer> own = new Outcome<>(Optional.of(7), 3, Optional.empty(), Optional.empty());
         Outcome<Integer> remembered = new Outcome<>(Optional.of(8), -1, Optional.of(Pid.of(1)), Optional.empty());

@@ -85,7 +85,7 @@ public record ScheduleDraft(
         }
 
         boolean hasStopped(int process) {
-            return stopped != null && (stopped >>> process & 1) != 0;
+            return stopped != null && ((stopped >>> process) & 1) != 0;
         }
 
         /** This round without the messages that are not let through, given the receiver and then the sender. */
