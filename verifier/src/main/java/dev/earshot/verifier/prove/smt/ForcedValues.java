@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.LongBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -106,9 +107,11 @@ final class ForcedValues {
                     : Set.of();
         }
         if (apply.is(Operator.ITE)) {
-            Set<Long> either = new HashSet<>(values(apply.argument(1)));
-            either.addAll(values(apply.argument(2)));
-            return either;
+            Set<Long> one = values(apply.argument(1));
+            Set<Long> other = values(apply.argument(2));
+            return one.isEmpty() || other.isEmpty()
+                    ? Set.of()
+                    : Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
         }
         LongBinaryOperator operator =
                 apply.is(Operator.ADD) ? Long::sum : apply.is(Operator.MUL) ? (a, b) -> a * b : (a, b) -> a / b;
