@@ -5,9 +5,9 @@ EXTENDS OneThirdRule
 VARIABLE good    \* 0 before the good rounds, then the number of the last one
 
 (* all decide after two good rounds, OneThirdRule.java:74 ---------------- *)
-\* uniform-more-than(2/3), OneThirdRule.java:75
+\* uniform-more-than(2/3)
 UniformMoreThan23(p, HO) == 3 * Cardinality(HO) > 2 * N
-\* uniform-more-than(2/3), OneThirdRule.java:75
+\* uniform-more-than(2/3)
 UniformMoreThan23Together(HOs) ==
   \A p, q, r \in Proc : (r \in HOs[p]) = (r \in HOs[q])
 GoodRound1(p) == {HO \in Allowed(p) : UniformMoreThan23(p, HO)}

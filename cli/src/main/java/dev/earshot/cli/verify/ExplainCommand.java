@@ -199,7 +199,7 @@ public final class ExplainCommand extends Question {
         }
         text.append('\n');
         reasons.idle()
-                .forEach(name -> text.append("nothing else that is claimed needs \"")
+                .forEach(name -> text.append("no claim other than an invariant needs \"")
                         .append(name)
                         .append("\"\n"));
         reasons.unused()

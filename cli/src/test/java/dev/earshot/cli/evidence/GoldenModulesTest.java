@@ -53,7 +53,7 @@ class GoldenModulesTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void a_module_is_as_it_was_read_by_a_person_and_counted_by_tlc(String name) throws IOException {
+    void a_module_is_as_it_is_stored_and_was_counted_by_tlc(String name) throws IOException {
         ExportedAlgorithm algorithm = exported(name);
 
         for (Map.Entry<String, String> file : algorithm.export().files().entrySet()) {

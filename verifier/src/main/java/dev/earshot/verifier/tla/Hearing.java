@@ -168,7 +168,8 @@ final class Hearing {
             boolean isSplit =
                     condition.at().stream().anyMatch(at -> parts(at.formula()).size() > 1);
             String name = module.names.defineClaim(condition.name() + (isSplit ? " " + reach.suffix : ""));
-            lines.add(Blocks.comment(condition.name() + ", " + condition.where()));
+            // good rounds have their line in the title, and derived ones have none
+            lines.add(Blocks.comment(condition.name() + (place.isEmpty() ? ", " + condition.where() : "")));
             lines.add(Blocks.define(Blocks.call(name, reach.parameters), body));
             return name;
         }));
