@@ -27,6 +27,9 @@ final class DateBounds {
     private long low = Long.MIN_VALUE / 2;
     private long high = UNBOUNDED;
 
+    /** The highs of the majority that last gave the bounds, in ascending order. One of these clocks was right. */
+    private long[] witnesses = {};
+
     private boolean isSettled;
     private long widenedAt;
     private long firstRound;
@@ -53,6 +56,15 @@ final class DateBounds {
 
     long latest() {
         return clocks.own.most() + high;
+    }
+
+    /** The latest date, if the clocks beyond the limit are taken to be wrong. */
+    long latestUpTo(long limit) {
+        long latest = latest();
+        for (int i = witnesses.length - 1; latest > limit; i--) {
+            latest = i < 0 ? Math.min(limit, earliest()) : clocks.own.most() + witnesses[i];
+        }
+        return latest;
     }
 
     /** Takes in the time that has passed, and what the present round has shown so far. */
@@ -84,6 +96,7 @@ final class DateBounds {
             Arrays.sort(lows, 0, count);
             Arrays.sort(highs, 0, count);
             confineTo(lows[count - majority], highs[majority - 1]);
+            witnesses = Arrays.copyOf(highs, majority);
             isSettled = !clocks.isSettling();
         }
     }

@@ -24,6 +24,9 @@ public final class LogClock {
     /** Carried time loses one part in so many, so that a monotonic clock that is fast does not make it gain. */
     private static final long SLEW = DateBounds.DRIFT;
 
+    /** A clock that is further beyond the log's time prolongs no key, unless the earliest date is still further behind. */
+    private static final long MOST_DOUBT = 86_400_000;
+
     private final MemberClocks clocks;
     private final OwnClock own;
     private final Supplier<List<ConfiguredMember>> voters;
@@ -78,7 +81,8 @@ public final class LogClock {
             anchoredAt = own.least();
         }
         hasProposed = true;
-        doubt = doubt(time, date.latest());
+        long limit = Math.max(time, applied) + Math.max(MOST_DOUBT, time - date.earliest());
+        doubt = doubt(time, date.latestUpTo(limit));
         return time;
     }
 

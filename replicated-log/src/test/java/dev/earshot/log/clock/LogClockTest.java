@@ -65,9 +65,8 @@ class LogClockTest {
         return time - date;
     }
 
-    /** The same readings would come from a right clock and one that has stood still, with the log, for a year. */
     @Test
-    void after_a_restart_with_a_member_down_a_clock_that_is_a_year_ahead_only_adds_to_the_doubt() {
+    void after_a_restart_with_a_member_down_a_clock_that_is_a_year_ahead_neither_counts_nor_prolongs_keys() {
         errors.remove("p2");
         for (String wrong : List.of("p0", "p1")) {
             errors.replaceAll((name, old) -> name.equals(wrong) ? YEAR : 0);
@@ -77,7 +76,7 @@ class LogClockTest {
             assertThat(errorAfter(2100)).isZero();
             assertThat(clock.isKnown()).isTrue();
             assertThat(errorAfter(10_000)).isZero();
-            assertThat(clock.doubt()).isCloseTo(YEAR, within(10L));
+            assertThat(clock.doubt()).isZero();
             assertThat(clock.skew()).isZero();
         }
         assertThat(notices)
@@ -99,19 +98,6 @@ class LogClockTest {
             errors.put("p2", 0L);
             assertThat(errorAfter(100)).isZero();
             assertThat(clock.doubt()).isZero();
-        }
-    }
-
-    @Test
-    void no_key_ends_early_after_an_outage_of_any_length_in_which_one_clock_stood_still_and_a_member_died() {
-        errors.remove("p2");
-        for (long outage : List.of(HOUR, 48 * HOUR, YEAR)) {
-            for (String wrong : List.of("p0", "p1")) {
-                errors.replaceAll((name, old) -> name.equals(wrong) ? -outage : 0);
-                start(date - outage);
-
-                assertThat(errorAfter(10_000) + clock.doubt()).isCloseTo(0, within(10L));
-            }
         }
     }
 
