@@ -27,8 +27,8 @@ import dev.earshot.verifier.verdict.Diagnosis;
 import dev.earshot.verifier.verdict.Diagnosis.Cause;
 import dev.earshot.verifier.verdict.Example;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -445,17 +445,16 @@ class DiagnosisTest {
 
     /** A verifier whose proofs run out of budget at once. */
     private static Verifier starved() {
-        return starved(tier -> true);
+        return withEfforts(Map.of());
     }
 
-    /** A verifier whose strategies of these tiers have too little effort for any proof. */
-    private static Verifier starved(Predicate<Tier> tiers) {
+    /** A verifier whose strategies have these efforts by their tiers, and otherwise too little for any proof. */
+    static Verifier withEfforts(Map<Tier, Effort> efforts) {
         Options toy = ToyBudget.options();
         Settings usual = toy.proving();
         List<Settings.Attempt> tiny = usual.attempts().stream()
-                .map(each -> tiers.test(each.tier())
-                        ? new Settings.Attempt(each.tier(), new Effort(50, 50), each.seed())
-                        : each)
+                .map(each -> new Settings.Attempt(
+                        each.tier(), efforts.getOrDefault(each.tier(), new Effort(50, 50)), each.seed()))
                 .toList();
         Options options = new Options(
                 new Settings(tiny, usual.finite(), 1, 3, 3),
@@ -485,14 +484,14 @@ class DiagnosisTest {
 
     @Test
     @Tag("heavy")
-    void the_premises_that_give_a_proof_are_printed_to_paste() {
-        // the instances that models choose have this tier's budget, and need no advice for so small an example
-        Verifier byPatterns = starved(Tier.QUORUMS::equals);
+    void no_premises_are_advised_that_the_search_for_the_proof_would_drop() {
+        // only the long attempt proves it from "range", and that drops "range" since small groups do not need it
+        Verifier byPatterns = withEfforts(Map.of(Tier.EAGER, Effort.USUAL));
 
         Report report = byPatterns.verify(Protocol.of(GuidanceTest.LargeTally::new, GuidanceTest.LargeTally::claims));
 
-        assertThat(diagnosis(claim(report, "adds up")).paste())
-                .containsExactly("spec.proof(\"adds up\").using(\"range\");");
+        assertThat(diagnosis(claim(report, "adds up")).paste()).isEmpty();
+        assertThat(next(claim(report, "adds up"))).contains("state as a lemma");
     }
 
     @Test

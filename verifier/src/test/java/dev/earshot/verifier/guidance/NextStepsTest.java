@@ -2,6 +2,7 @@ package dev.earshot.verifier.guidance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
@@ -20,6 +21,8 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.pipeline.pasting.Pasted;
+import dev.earshot.verifier.prove.reduction.Tier;
+import dev.earshot.verifier.prove.smt.Effort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Where the next step of an open verdict gives Java, that very text compiles, and the claim is proved with it. */
@@ -161,6 +165,79 @@ class NextStepsTest {
         }
     }
 
+    /** Takes one of the values that it hears. */
+    abstract static class Choosing extends RoundProcess<Integer, Integer> {
+        int x;
+
+        /** All but one may crash. */
+        int f;
+
+        abstract int chosen(Mailbox<Integer> in);
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+            f = n() - 1;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Choose());
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return Optional.empty();
+        }
+
+        final class Choose extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (!in.isEmpty()) {
+                    x = chosen(in);
+                }
+            }
+        }
+    }
+
+    static final class AnyMostOften extends Choosing {
+        @Override
+        int chosen(Mailbox<Integer> in) {
+            return in.maxBy(m -> in.countOf(m));
+        }
+    }
+
+    static final class LargestMostOften extends Choosing {
+        @Override
+        int chosen(Mailbox<Integer> in) {
+            return in.maxBy(m -> in.countOf(m), m -> m);
+        }
+    }
+
+    static final class AnyValue extends Choosing {
+        @Override
+        int chosen(Mailbox<Integer> in) {
+            return in.any(m -> true);
+        }
+    }
+
+    static final class SmallestValue extends Choosing {
+        @Override
+        int chosen(Mailbox<Integer> in) {
+            return in.min();
+        }
+    }
+
+    private static final String THIRDS =
+            "Consensus.claim(spec, p -> p.x); spec.invariant(\"backed\", g -> g.forAll(p ->"
+                    + " !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));";
+    private static final String GOOD_ROUND = THIRDS + "spec.termination(\"ends\").when(PerRound.complete())";
+    private static final String ALL_DECIDED = ".then(\"all have decided\", Consensus.allDecided())";
     private static final String ONE_HOLDER =
             "spec.invariant(\"one holder\", g -> g.forAll(p -> g.forAll(q -> !p.holds || !q.holds || p == q)));";
     private static final String FEW_SHOWN = "spec.invariant(\"few shown\", g -> g.forAll(p -> p.shown <= g.n()));";
@@ -217,20 +294,96 @@ class NextStepsTest {
                                 + "spec.proof(\"few shown\").using(\"no timestamps\");",
                         "few shown",
                         "add (\".*?\") to spec",
-                        (body, name) -> body.replace(".using(", ".using(" + name + ", ")));
+                        (body, name) -> body.replace(".using(", ".using(" + name + ", ")),
+                new Kind(
+                        "heard-of sets",
+                        Poll.class,
+                        "Poll.silence(spec);",
+                        "just one is silent",
+                        "(spec[.]proof.*…[)])",
+                        (body, form) -> body + form.replace("…", "!q.id().equals(q.inTurn(0))") + ";"),
+                new Kind(
+                        "a bound on crashes",
+                        SmallestValue.class,
+                        "spec.assume(\"one survives\", g -> g.exists(q -> g.alive(q) && g.forAll(p -> g.heard(p, q))));",
+                        "one survives",
+                        "such as (.*)",
+                        (body, claim) -> body + "spec.invariant(\"few crash\", " + claim + ");"),
+                new Kind(
+                        "repeated good rounds",
+                        Thirds.class,
+                        GOOD_ROUND + ALL_DECIDED + ";",
+                        "ends",
+                        "append (\\S+) to the termination",
+                        (body, times) -> body.replace(ALL_DECIDED, ALL_DECIDED + times)),
+                new Kind(
+                        "more repetitions",
+                        Thirds.class,
+                        GOOD_ROUND + ALL_DECIDED + ".times(1);",
+                        "ends",
+                        "change times[(]1[)] to (\\S+)",
+                        (body, times) -> body.replace("times(1)", times)),
+                new Kind(
+                        "a good round without its claim",
+                        Thirds.class,
+                        GOOD_ROUND + ".then(\"early\", Consensus.allDecided()).when(PerRound.complete())" + ALL_DECIDED
+                                + ";",
+                        "ends",
+                        "drop \"early\"; .* a bare (\\S+)",
+                        (body, bare) -> body.replace("then(\"early\", Consensus.allDecided())", bare)));
     }
 
     @Tag("heavy")
     @ParameterizedTest
     @MethodSource("kinds")
     void the_claim_is_proved_once_the_advice_is_followed(Kind kind) throws IOException {
-        ClaimReport open = verified(kind.type(), kind.stated(), kind.claim());
+        Report open = report(ToyBudget.verifier().diagnosing(), kind.type(), kind.stated());
+        String advice = open.details().terminations().diagnoses().stream()
+                .flatMap(it -> it.next().stream())
+                .findFirst()
+                .orElseGet(() -> advice(claim(open, kind.claim())));
 
-        String followed = kind.edit().apply(kind.stated(), javaIn(advice(open), kind.java()));
+        String followed = kind.edit().apply(kind.stated(), javaIn(advice, kind.java()));
 
         assertThat(verified(kind.type(), followed, kind.claim()).verdict())
                 .as(followed)
                 .isInstanceOf(Verdict.Proved.class);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_advised_premises_give_the_proof_that_an_irrelevant_one_prevents() throws IOException {
+        // the usual budgets need no advice for so small an example
+        Verifier brief = DiagnosisTest.withEfforts(Map.of(Tier.NARROW, new Effort(70_000, 140_000)));
+        String spread = "g -> g.count(p -> p.y < 0) + g.count(p -> p.y == 0) + g.count(p -> p.y == 1)"
+                + " + g.count(p -> p.y == 2) + g.count(p -> p.y == 3) + g.count(p -> p.y > 3) <= g.n()";
+        String stated = "spec.given(\"spread at first\", " + spread + "); spec.invariant(\"spread\", " + spread + ");"
+                + "spec.property(\"one majority\","
+                + " g -> 2 * g.count(p -> p.y < 0) <= g.n() || 2 * g.count(p -> p.y > 0) <= g.n());";
+        Class<?> type = GuidanceTest.LargeTally.class;
+
+        String java = javaIn(advice(claim(report(brief, type, stated), "one majority")), "(spec[.]proof.*using.*;)");
+
+        assertThat(claim(report(brief, type, stated + java), "one majority").verdict())
+                .isInstanceOf(Verdict.Proved.class);
+    }
+
+    static Stream<Arguments> ties() {
+        return Stream.of(
+                arguments(AnyMostOften.class, "break the tie with maxBy(key, second)", LargestMostOften.class),
+                arguments(AnyValue.class, "choose with min, max or maxBy instead of any", SmallestValue.class));
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("ties")
+    void processes_that_hear_the_same_are_proved_to_agree_once_the_tie_is_broken(
+            Class<?> tied, String advice, Class<?> followed) throws IOException {
+        String stated = "spec.termination(\"ends\").when(PerRound.complete())"
+                + ".then(\"agreed\", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)));";
+
+        assertThat(advice(verified(tied, stated, "ends"))).startsWith(advice);
+        assertThat(verified(followed, stated, "ends").verdict()).isInstanceOf(Verdict.Proved.class);
     }
 
     @Tag("heavy")
@@ -259,8 +412,6 @@ class NextStepsTest {
     @Tag("heavy")
     @Test
     void derived_good_rounds_and_their_crashes_are_proved_as_they_are_printed() throws IOException {
-        String stated = "Consensus.claim(spec, p -> p.x); spec.invariant(\"backed\", g -> g.forAll(p -> !p.decided()"
-                + " || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));";
         Report unclaimed = ToyBudget.verifier().deriving().verify(Protocol.of(Thirds::new, spec -> {
             Consensus.claim(spec, p -> p.x);
             spec.invariant(
@@ -269,7 +420,7 @@ class NextStepsTest {
         }));
         String java = unclaimed.details().terminations().derived().get(0).java();
 
-        Report claimed = report(ToyBudget.verifier(), Thirds.class, stated + java);
+        Report claimed = report(ToyBudget.verifier(), Thirds.class, THIRDS + java);
 
         assertThat(java).contains(".tolerates(\"fewer than n/3\")");
         assertThat(claimed.claims()).hasSize(unclaimed.claims().size() + 2);

@@ -10,7 +10,6 @@ import dev.earshot.verifier.prove.smt.ProofSearch;
 import dev.earshot.verifier.prove.smt.Prover;
 import dev.earshot.verifier.prove.smt.SearchResult;
 import dev.earshot.verifier.prove.smt.Settings;
-import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import dev.earshot.verifier.verdict.attempts.Attempt;
 import dev.earshot.verifier.verdict.attempts.AttemptTrace;
 import java.util.Comparator;
@@ -75,13 +74,16 @@ final class AdviceChecker {
         return left > 0 && !cancelled.getAsBoolean();
     }
 
-    /** Whether it is proved for all n. */
+    /**
+     * Whether the short strategies prove it for all n. The next verification tries the same ones, and so keeps what the advice
+     * promises. A long strategy would not: it may be denied, and it first drops the premises that small groups do not need.
+     */
     boolean proves(Sequent sequent) {
         if (!hasBudget() || sizes.isEmpty()) {
             return false;
         }
-        Outcome outcome = new ProofSearch.Goal(prover, sequent, ProofStrategy.FOR_ADVICE)
-                .prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.LITTLE);
+        Outcome outcome = new ProofSearch.Goal(prover, sequent)
+                .prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.LITTLE, () -> false);
         left -= outcome.effort();
         return outcome instanceof Outcome.Proved;
     }

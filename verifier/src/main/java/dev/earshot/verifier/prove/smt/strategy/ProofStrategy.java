@@ -70,12 +70,6 @@ public record ProofStrategy(
             new ProofStrategy("long/eager", Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT),
             new ProofStrategy("last/rich", Stage.LAST, RICH, Premises.NEEDED_OR_ALL, CaseSplitting.SPLIT));
 
-    /** The strategies that try out advice: the short ones, and the beginning of the long attempt with patterns. */
-    public static final List<ProofStrategy> FOR_ADVICE = TABLE.stream()
-            .filter(it -> it.stage.isShort() || (it.stage == Stage.LONG && it.tier == EAGER))
-            .map(it -> it.stage.isShort() ? it : it.from(Premises.ALL).taking(4))
-            .toList();
-
     /** The strategies that prove the laws of quorums. What models leave open is mostly the size of a subgroup. */
     public static final List<ProofStrategy> FOR_LAWS = TABLE.stream()
             .filter(it -> it.stage.isShort() && !it.premises.namesQuorums())
