@@ -69,6 +69,7 @@ class HarmlessEditsTest {
                         Variant.of(
                                 "OneThird",
                                 SourceEdit.RECORD,
+                                SourceEdit.TIE,
                                 SourceEdit.REORDER,
                                 SourceEdit.EXCHANGE,
                                 SourceEdit.DIVIDE),
@@ -109,7 +110,10 @@ class HarmlessEditsTest {
                 arguments(
                         "Ate",
                         "tolerate crashes while more than",
-                        List.of(Set.of(SourceEdit.PLAIN), Set.of(SourceEdit.PLAIN, SourceEdit.UNUSED))),
+                        List.of(
+                                Set.of(SourceEdit.PLAIN),
+                                Set.of(SourceEdit.PLAIN, SourceEdit.UNUSED),
+                                Set.of(SourceEdit.PLAIN, SourceEdit.RECORD))),
                 arguments(
                         "Senate",
                         "tolerate crashes while the live processes are a quorum",

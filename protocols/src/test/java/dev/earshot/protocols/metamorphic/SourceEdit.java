@@ -16,8 +16,10 @@ enum SourceEdit {
     EXCHANGE,
     /** {@code k > n / 2} stands for {@code 2 * k > n}. */
     DIVIDE,
-    /** Loops replace the methods of the mailbox. */
+    /** Loops replace the methods of the mailbox. They leave ties open, as {@link #TIE} does. */
     LOOP,
+    /** Any most frequent value replaces the smallest. A proof must allow either, so good rounds that make all choose alike are lost. */
+    TIE,
     /** {@code Integer} replaces {@code V}. */
     INTEGER,
     /** An {@code Optional} replaces a flag and a value. */
