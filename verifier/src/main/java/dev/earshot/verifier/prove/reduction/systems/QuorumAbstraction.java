@@ -1,5 +1,6 @@
 package dev.earshot.verifier.prove.reduction.systems;
 
+import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
@@ -13,15 +14,18 @@ import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.quorums.ProcessSet;
 import dev.earshot.verifier.logic.quorums.QuorumSystem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,9 +62,13 @@ public final class QuorumAbstraction {
     private final List<Labelled> given;
     private final Predicate<MeetingLaw> holds;
 
+    /** The new values of fields that only their own updates mention. No goal depends on a test in such an update. */
+    private final Set<Function> unread;
+
     private QuorumAbstraction(Sequent sequent, QuorumNames names, Predicate<MeetingLaw> holds) {
         this.names = names;
         this.holds = holds;
+        this.unread = unread(sequent);
         Set<Term> seen = new HashSet<>();
         this.given = sequent.hypotheses().stream()
                 .flatMap(it -> it.formula().operands(Operator.AND).stream()
@@ -81,6 +89,36 @@ public final class QuorumAbstraction {
     /** The same for each part of a test. That proves the laws of wholes, and what needs only one site of several. */
     public static Optional<Sequent> byParts(Sequent sequent, QuorumNames names, Predicate<MeetingLaw> holds) {
         return new QuorumAbstraction(sequent, names, holds).withLaws(changed(sequent, names::inParts));
+    }
+
+    private static Set<Function> unread(Sequent sequent) {
+        Set<Function> mentioned =
+                new HashSet<>(Rewriting.functions(sequent.goal().formula()));
+        Set<Function> unread = new HashSet<>();
+        conjuncts(sequent)
+                .flatMap(it -> Rewriting.functions(it).stream())
+                .filter(it -> it.role() == Role.STATE_PRIMED)
+                .forEach(it -> {
+                    if (mentioned.add(it)) {
+                        unread.add(it);
+                    } else {
+                        unread.remove(it);
+                    }
+                });
+        return unread;
+    }
+
+    private static Stream<Term> conjuncts(Sequent sequent) {
+        return sequent.hypotheses().stream().flatMap(it -> it.formula().operands(Operator.AND).stream());
+    }
+
+    /** The functions outside the updates of unread fields, in the order of their first occurrence. */
+    private Set<Function> read(Sequent named) {
+        return Stream.concat(conjuncts(named), Stream.of(named.goal().formula()))
+                .map(Rewriting::functions)
+                .filter(it -> Collections.disjoint(it, unread))
+                .flatMap(Set::stream)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static Sequent changed(Sequent sequent, UnaryOperator<Term> change) {
@@ -104,7 +142,7 @@ public final class QuorumAbstraction {
     }
 
     private Optional<Sequent> withLaws(Sequent named) {
-        Map<ProcessSet, Set<QuorumSystem>> tested = names.tested(named.functions());
+        Map<ProcessSet, Set<QuorumSystem>> tested = names.tested(read(named));
         if (!isWorthwhile(tested)) {
             return Optional.empty();
         }

@@ -22,6 +22,7 @@ import dev.earshot.verifier.logic.formula.Bind;
 import dev.earshot.verifier.logic.formula.Function;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sequent;
 import dev.earshot.verifier.logic.formula.Sequent.Labelled;
 import dev.earshot.verifier.logic.formula.Sort;
@@ -38,6 +39,7 @@ import dev.earshot.verifier.logic.quorums.QuorumTests;
 import dev.earshot.verifier.logic.quorums.Systems;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -144,6 +146,35 @@ class QuorumAbstractionTest {
         assertThat(instances).hasSizeGreaterThan(10);
         assertThat(holdEverywhere(instances)).isTrue();
         assertThat(holdEverywhere(laws(any -> true))).isFalse();
+    }
+
+    /** The laws that are asked for, if a round keeps two tests in fields and the goal is about some of these fields. */
+    private static Set<MeetingLaw> askedFor(String... read) {
+        Term round = Terms.and(
+                Terms.forAll(P, Terms.eq(field("row"), row(SENDERS))),
+                Terms.forAll(P, Terms.eq(field("column"), column(SENDERS))));
+        Term goal = Terms.forAll(
+                P, Terms.or(Stream.of(read).map(QuorumAbstractionTest::field).toList()));
+        Set<MeetingLaw> asked = new HashSet<>();
+        QuorumAbstraction.byWholes(
+                new Sequent("keeps", List.of(new Labelled("round", round)), new Labelled("goal", goal)),
+                new QuorumNames(),
+                law -> {
+                    asked.add(law);
+                    return false;
+                });
+        return asked;
+    }
+
+    private static Term field(String name) {
+        return Terms.apply(Function.of(name, List.of(Sort.PID), Sort.BOOL, Role.STATE_PRIMED), P);
+    }
+
+    @Test
+    void no_law_is_asked_of_a_test_whose_result_the_goal_does_not_read() {
+        assertThat(askedFor("other")).isEmpty();
+        assertThat(askedFor("row")).isNotEmpty().doesNotContainAnyElementsOf(askedFor("column"));
+        assertThat(askedFor("row", "column")).containsAll(askedFor("row")).containsAll(askedFor("column"));
     }
 
     @Test
