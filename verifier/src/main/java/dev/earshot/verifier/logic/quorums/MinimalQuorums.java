@@ -97,6 +97,11 @@ public final class MinimalQuorums {
         return !groups.isEmpty();
     }
 
+    /** The {@linkplain EvaluationMeter units} of all its searches so far. */
+    public long used() {
+        return meter.used();
+    }
+
     /** A quorum of each system that are disjoint, in the smallest group in which they are found. */
     public Optional<Disjoint> disjoint(QuorumSystem one, QuorumSystem other) {
         return disjoint(one, other, Long.MAX_VALUE);

@@ -68,7 +68,8 @@ public final class Prover {
     /** The same, which leaves the laws of quorums to another prover, so that all who share it prove each law once. */
     @SuppressWarnings("exports")
     public Prover(Settings settings, LongConsumer meter, AttemptTrace attempts, Optional<Prover> forLaws) {
-        this.laws = forLaws.map(it -> it.laws).orElseGet(() -> new QuorumLaws(this::proofOfLaw));
+        this.laws =
+                forLaws.map(it -> it.laws).orElseGet(() -> new QuorumLaws(this::proofOfLaw, meter, this::isCancelled));
         this.settings = settings;
         this.z3 = new Z3(meter);
         this.guided = new GuidedSolver(z3);

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,17 +31,31 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class QuorumLaws {
 
+    /** So many evaluated applications take about as long as one unit of the solver. */
+    private static final long EVALUATED_PER_UNIT = 32;
+
     /** The constraints, and the parameters that they and the systems read. */
     private record Groups(Term constraints, List<Function> parameters) {}
 
     private final BiFunction<Sequent, List<ProofStrategy>, Optional<Certificate>> prover;
+    private final LongConsumer spent;
+    private final BooleanSupplier isCancelled;
     private final QuorumNames names = new QuorumNames();
     private final Map<MeetingLaw, Optional<Certificate>> proofs = new HashMap<>();
     private final Map<Groups, MinimalQuorums> searches = new HashMap<>();
 
-    /** @param prover tries strategies on a sequent */
-    QuorumLaws(BiFunction<Sequent, List<ProofStrategy>, Optional<Certificate>> prover) {
+    /**
+     * @param prover tries strategies on a sequent
+     * @param spent is told the units of each search for disjoint quorums
+     * @param isCancelled whether no further law is tried
+     */
+    QuorumLaws(
+            BiFunction<Sequent, List<ProofStrategy>, Optional<Certificate>> prover,
+            LongConsumer spent,
+            BooleanSupplier isCancelled) {
         this.prover = prover;
+        this.spent = spent;
+        this.isCancelled = isCancelled;
     }
 
     /** The names of the quorums that the laws are about. */
@@ -52,7 +68,7 @@ final class QuorumLaws {
         // a law with parts asks for theirs, so the map changes meanwhile
         Optional<Certificate> proof = proofs.get(law);
         if (proof == null) {
-            proof = withstandsSearch(law) ? proved(law) : Optional.empty();
+            proof = !isCancelled.getAsBoolean() && withstandsSearch(law) ? proved(law) : Optional.empty();
             proofs.put(law, proof);
         }
         return proof;
@@ -90,6 +106,10 @@ final class QuorumLaws {
                 .toList();
         MinimalQuorums search = searches.computeIfAbsent(
                 new Groups(constraints, parameters), it -> new MinimalQuorums(constraints, parameters, 1));
-        return search.hasGroups() && search.disjoint(law.one(), law.other()).isEmpty();
+        long before = search.used();
+        boolean withstands =
+                search.hasGroups() && search.disjoint(law.one(), law.other()).isEmpty();
+        spent.accept((search.used() - before) / EVALUATED_PER_UNIT);
+        return withstands;
     }
 }

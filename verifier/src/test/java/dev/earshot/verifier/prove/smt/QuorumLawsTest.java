@@ -16,6 +16,8 @@ import dev.earshot.verifier.prove.smt.strategy.ProofStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class QuorumLawsTest {
@@ -24,12 +26,17 @@ class QuorumLawsTest {
     private static final QuorumSystem TIE = Systems.of(Systems::tie);
 
     private final List<Sequent> asked = new ArrayList<>();
+    private final AtomicLong spent = new AtomicLong();
+    private final AtomicBoolean isCancelled = new AtomicBoolean();
 
     /** A planted fault: every law is taken to be proved. */
-    private final QuorumLaws credulous = new QuorumLaws((sequent, table) -> {
-        asked.add(sequent);
-        return Optional.of(new Certificate(List.of()));
-    });
+    private final QuorumLaws credulous = new QuorumLaws(
+            (sequent, table) -> {
+                asked.add(sequent);
+                return Optional.of(new Certificate(List.of()));
+            },
+            spent::addAndGet,
+            isCancelled::get);
 
     private static MeetingLaw law(Term constraint, QuorumSystem one, QuorumSystem other) {
         return new MeetingLaw(List.of(new Labelled("shape", constraint)), one, other);
@@ -61,6 +68,18 @@ class QuorumLawsTest {
         credulous.proof(law(Literal.TRUE, TIE, TIE));
 
         assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void the_search_for_disjoint_quorums_is_paid_for_and_none_begins_once_the_budget_is_spent() {
+        credulous.proof(law(Literal.TRUE, TIE, TIE));
+        assertThat(spent.getAndSet(0)).isPositive();
+
+        isCancelled.set(true);
+
+        assertThat(credulous.proof(law(FULL_ROWS, TIE, TIE))).isEmpty();
+        assertThat(spent).hasValue(0);
+        assertThat(credulous.proof(law(Literal.TRUE, TIE, TIE))).isPresent();
     }
 
     @Test

@@ -40,7 +40,7 @@ class ThresholdsTest {
                         settings,
                         guided,
                         new FiniteSolver(z3),
-                        new QuorumLaws((law, table) -> Optional.empty()),
+                        new QuorumLaws((law, table) -> Optional.empty(), units -> {}, () -> false),
                         units -> {},
                         AttemptTrace.none())
                 .proves(

@@ -56,7 +56,7 @@ class WitnessBudgetTest {
                         settings,
                         new GuidedSolver(z3),
                         new FiniteSolver(z3),
-                        new QuorumLaws((law, table) -> Optional.empty()),
+                        new QuorumLaws((law, table) -> Optional.empty(), units -> {}, () -> false),
                         efforts::add,
                         AttemptTrace.none())
                 .proves(
