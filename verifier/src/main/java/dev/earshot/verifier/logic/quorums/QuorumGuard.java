@@ -4,6 +4,7 @@ import dev.earshot.verifier.logic.formula.Apply;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Operator;
 import dev.earshot.verifier.logic.formula.Rewriting;
+import dev.earshot.verifier.logic.formula.Role;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
@@ -39,6 +40,14 @@ public record QuorumGuard(QuorumSystem system, String round) {
                 .filter(it ->
                         WholeTests.closure(it.test()).filter(systems::contains).isPresent())
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether a position decides who sends in its round. Its system then has that condition besides the author's test. */
+    public boolean omitsSilentPositions(RoundSystem algorithm) {
+        return algorithm.rounds().stream()
+                .filter(it -> it.name().equals(round))
+                .flatMap(it -> Rewriting.functions(it.sends()).stream())
+                .anyMatch(it -> it.role() == Role.RING);
     }
 
     /** The systems by which the update changes its field, or sets its flag. */

@@ -93,7 +93,9 @@ record CrashTolerance(Optional<String> crashes, List<String> conditions, Optiona
             LiveSetRequirements demands, RoundSystem system, Predicate<LiveQuorum> suffices) {
         List<QuorumGuard> guards = QuorumGuard.in(system);
         Set<QuorumSystem> tests = QuorumGuard.asWritten(system, guards);
-        String quorum = "the live processes are a quorum"
+        String quorum = "the live processes"
+                + (guards.stream().anyMatch(it -> it.omitsSilentPositions(system)) ? " that send" : "")
+                + " are a quorum"
                 + (guards.stream().map(QuorumGuard::system).distinct().count() > 1 ? " of each kind" : "");
         // a program gets each formula; the sentence has words in its place
         Set<String> formulas = new LinkedHashSet<>();

@@ -2,10 +2,19 @@ package dev.earshot.verifier.pipeline.derivation.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.infer.clauses.JavaClaimPrinter;
@@ -98,6 +107,55 @@ class QuorumThresholdTest {
         assertThat(derived.isProved()).isTrue();
         assertThat(derived.remarks())
                 .anyMatch(it -> it.contains("tolerate crashes while the live processes are a quorum"));
+    }
+
+    /** Of five, all but p1 have a majority of the weights, and never decide. */
+    static final class SilentHeavyweight extends DecidingProcess<Integer, Integer> {
+        @Override
+        protected void init(Integer input) {}
+
+        static int weight(PidSet set) {
+            return set.stream().mapToInt(q -> q.index() < 2 ? 3 : 1).sum();
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Vote());
+        }
+
+        final class Vote extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                if (id().index() != 0) {
+                    out.broadcast(true);
+                }
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                if (2 * weight(in.senders()) > weight(PidSet.all(n()))) {
+                    decide(0);
+                }
+            }
+        }
+
+        static final class Claims implements Specification<SilentHeavyweight> {
+            @Override
+            public void specify(Spec<SilentHeavyweight> spec) {
+                spec.constrain("the others can outweigh p0", p -> p.n() >= 3);
+                spec.invariant("zero", g -> g.forAll(p -> !p.decided() || p.decided(0)));
+                spec.property("agreement", Consensus.agreement());
+            }
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void a_live_process_that_never_sends_is_not_said_to_count() {
+        Report report = ToyBudget.verifier().deriving().verify(Protocol.of(SilentHeavyweight::new));
+
+        assertThat(report.details().terminations().derived().get(0).remarks())
+                .anyMatch(it -> it.contains("while the live processes that send are a quorum"));
     }
 
     @Tag("heavy")
