@@ -44,6 +44,9 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     /** The most evaluations of one condition in one state. */
     private static final int MOST_RUNS = 20_000_000;
 
+    /** Four processes have so many assignments. Each further one takes a step for each pair of processes. */
+    private static final int FEW_RUNS = 1 << 16;
+
     private static final int RUNS_UNTIL_CHECKED = 4096;
     /** So many listings cost about as much as the analysis that may spare the others. */
     private static final int LISTINGS_BEFORE_ANALYSIS = 200;
@@ -325,7 +328,7 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
                 products.add(product);
             }
             if (++runs % RUNS_UNTIL_CHECKED == 0) {
-                deadline.spend(RUNS_UNTIL_CHECKED);
+                deadline.spend((long) RUNS_UNTIL_CHECKED * (runs > FEW_RUNS ? n * n : 1));
             }
             if (runs > MOST_RUNS) {
                 throw new BeyondLimits("assumption \"" + condition.name() + "\" at " + condition.where()

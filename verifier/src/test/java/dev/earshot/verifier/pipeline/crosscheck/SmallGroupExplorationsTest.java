@@ -117,6 +117,21 @@ class SmallGroupExplorationsTest {
     }
 
     @Test
+    void millions_of_assignments_of_five_processes_use_up_the_budget_before_they_are_listed() {
+        Instances<Listener> five = new Instances<>(
+                values -> load(values).withClaims(spec -> {
+                    spec.include(load(values).spec(), name -> true);
+                    spec.constrain("five", p -> p.n() == 5 && p.f == 0);
+                    spec.assume("few", g -> g.count(p -> g.heardOf(p).size() > 2) == 0);
+                }),
+                List.of("f"));
+
+        assertThat(met(five, List.of(5), "never below zero"))
+                .last()
+                .satisfies(it -> assertThat(it.text()).isEqualTo("n=5 f=0 values=2 up to round 0"));
+    }
+
+    @Test
     void a_proved_claim_that_a_run_breaks_is_a_disagreement_with_the_run() {
         Disagreement disagreement = catchThrowableOfType(Disagreement.class, () -> met("at most one"));
 
