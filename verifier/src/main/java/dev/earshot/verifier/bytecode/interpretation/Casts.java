@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.PrintValues;
+import dev.earshot.verifier.bytecode.values.Unbuilt;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Sort;
@@ -144,7 +145,7 @@ public final class Casts {
             return machine.model.part(process.view()).type();
         }
         if (value instanceof Val.Live live) {
-            Model.Unbuilt.refuseUseOf(live);
+            Unbuilt.refuseUseOf(live);
             return live.object().getClass();
         }
         if (value instanceof Val.Allocated allocated) {

@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.LibraryMethodLookup;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Unbuilt;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Literal;
 import dev.earshot.verifier.logic.formula.Term;
@@ -67,7 +68,7 @@ public final class Construction {
         List<Val> arguments = new ArrayList<>(call.arguments());
         arguments.remove(0);
         if (RoundProcess.class.isAssignableFrom(type)) {
-            return new Val.Live(new Model.Unbuilt(type, call.descriptor(), arguments));
+            return new Val.Live(new Unbuilt(type, call.descriptor(), arguments));
         }
         if (ClassFiles.isHelper(type)) {
             List<Val> zeros = ObjectReflection.of(type).fields().stream()

@@ -13,6 +13,7 @@ import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.PrintValues;
 import dev.earshot.verifier.bytecode.values.StackFrame;
+import dev.earshot.verifier.bytecode.values.Unbuilt;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
@@ -48,7 +49,7 @@ final class Fields {
             case Opcodes.PUTFIELD -> {
                 List<Val> operands = frame.pop(2);
                 step.compute(1, List.of(operands.get(0)), () -> {
-                    Model.Unbuilt.refuseUseOf(operands.get(0));
+                    Unbuilt.refuseUseOf(operands.get(0));
                     write(step, operands.get(0), instruction, operands.get(1));
                     return Val.Poison.WORD;
                 });

@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.flow.Region;
 import dev.earshot.verifier.bytecode.purity.Reproducible;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Substitutions;
+import dev.earshot.verifier.bytecode.values.Unbuilt;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.logic.formula.Sort;
 import dev.earshot.verifier.logic.formula.Term;
@@ -202,7 +203,7 @@ public final class Machine {
 
     /** The value as a reference that is not null, which becomes an obligation. */
     public Val dereference(Val value, String use, Call call) {
-        Model.Unbuilt.refuseUseOf(value);
+        Unbuilt.refuseUseOf(value);
         Term set = value.isSet();
         call.require(set, "the reference is not null where " + use + " is called");
         return value.target();

@@ -193,20 +193,6 @@ public final class Model {
         return List.copyOf(variables.keySet());
     }
 
-    /** A call of a constructor, which is read once it is known which part it makes. */
-    public record Unbuilt(Class<?> type, String descriptor, List<Val> arguments) {
-        /** Nothing can be done with such a value but to pass it on. */
-        static void refuseUseOf(Val value) {
-            if (value instanceof Val.Live live && live.object() instanceof Unbuilt it) {
-                String name = it.type().getSimpleName();
-                throw new Unreadable(
-                        "a new " + name
-                                + " is used before it is a part of a sequence; pass it to super unchanged, and give it parameters in its constructor",
-                        name);
-            }
-        }
-    }
-
     /** The initial state of a second part at process p, in terms of the present state of the first. */
     public record Started(Var p, Map<Object, Datum> values, List<Definedness> defined) {}
 

@@ -25,6 +25,9 @@ public final class Describe {
         if (value instanceof Val.Process) {
             return "a process";
         }
+        if (value instanceof Val.Live live && live.object() instanceof Unbuilt part) {
+            return "a new " + part.type().getSimpleName();
+        }
         if (value instanceof Val.Live live) {
             return live.object() instanceof String
                     ? "a text constant"

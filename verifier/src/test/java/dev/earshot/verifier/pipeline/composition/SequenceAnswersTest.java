@@ -65,6 +65,16 @@ class SequenceAnswersTest {
         }
     }
 
+    static final class Chosen extends Sequence<Integer, Integer, Toys.Constant, Toys.Echo<Integer>> {
+        @Parameter("a number")
+        final int f;
+
+        Chosen(int f) {
+            super(f == 3 ? new Toys.Constant(3) : new Toys.Constant(0), 1, new Toys.Echo<>());
+            this.f = f;
+        }
+    }
+
     /** Decides how many it has heard. */
     static final class Counting extends DecidingProcess<Integer, Integer> {
         @Override
@@ -110,6 +120,15 @@ class SequenceAnswersTest {
                         .toString())
                 .contains("a new Constant is used before it is a part of a sequence; pass it to super unchanged")
                 .doesNotContain("Unbuilt");
+    }
+
+    @Test
+    void a_choice_between_two_new_parts_is_refused_by_their_names() {
+        assertThat(Reader.create()
+                        .read(Protocol.of(Chosen.class, Map.of("f", 1)))
+                        .refusals()
+                        .toString())
+                .contains("this is a new Constant or a new Constant, depending on the path");
     }
 
     @Tag("heavy")
