@@ -185,6 +185,20 @@ final class ExportedAlgorithm {
 
     /** Those of the runs that the module does not have, with the same heard-of sets, coordinators and states. */
     List<Trace> missing(Tlc tlc, List<Trace> runs) throws IOException, ReflectiveOperationException {
+        // Together lists all collections of heard-of sets, which the counts cover
+        Tlc.Output first = replayed(tlc, runs, !has("Together("));
+        // TLC lists at most a million successors of a state
+        Tlc.Output output = first.text().contains("a set with too many elements") ? replayed(tlc, runs, false) : first;
+        assertThat(output.hasNoError()).as(output.text()).isTrue();
+        return IntStream.range(0, runs.size())
+                .filter(i -> !output.text().contains("<<\"complete\", " + (i + 1) + ">>"))
+                .mapToObj(runs::get)
+                .toList();
+    }
+
+    /** @param usesNext whether each step must be one of Next, besides an outcome of each process */
+    private Tlc.Output replayed(Tlc tlc, List<Trace> runs, boolean usesNext)
+            throws IOException, ReflectiveOperationException {
         NavigableSet<Long> values = new TreeSet<>(bounds.values());
         NavigableSet<Long> numbers = new TreeSet<>(bounds.numbers());
         for (Trace run : runs) {
@@ -207,8 +221,7 @@ final class ExportedAlgorithm {
                 """.formatted(
                         runs.stream().map(this::text).collect(Collectors.joining(",\n")),
                         isByNumber ? "coord = TestAt(0).coord" : "TRUE",
-                        // Together lists all collections of heard-of sets, which the counts cover
-                        has("Together(")
+                        !usesNext
                                 ? "Advance"
                                         + (has("\n  alive")
                                                 ? " /\\ alive' = alive \\cap Kernel(TestAt(steps).heard, "
@@ -216,12 +229,7 @@ final class ExportedAlgorithm {
                                                 : "")
                                 : "Next");
         Bounds wide = new Bounds(bounds.n(), bounds.parameters(), values, numbers, MOST_ROUNDS, COORDINATORS);
-        Tlc.Output output = check(tlc, wide, definitions, "INVARIANT TestEnd\n", false);
-        assertThat(output.hasNoError()).as(output.text()).isTrue();
-        return IntStream.range(0, runs.size())
-                .filter(i -> !output.text().contains("<<\"complete\", " + (i + 1) + ">>"))
-                .mapToObj(runs::get)
-                .toList();
+        return check(tlc, wide, definitions, "INVARIANT TestEnd\n", false);
     }
 
     private String text(Trace run) {
