@@ -13,6 +13,9 @@ public final class Function implements Symbol {
     /** The number of processes, {@code n >= 1}. */
     public static final Function N = of("n", List.of(), Sort.INT, Role.PARAMETER);
 
+    /** The number of the phase, which is the one parameter that changes in a run. */
+    public static final Function PHASE = of("phase", List.of(), Sort.INT, Role.PARAMETER);
+
     /** {@code #(p)}: another integer for each process, by which claims can tell the first of several. */
     public static final Function NUMBER = of("#", List.of(Sort.PID), Sort.INT, Role.PARAMETER);
 

@@ -27,7 +27,7 @@ public final class Vocabulary {
     /** {@code coord(k)}: the coordinator with the number k. */
     public static final Function COORDINATOR = Function.of("coord", List.of(Sort.INT), Sort.PID, Role.COORDINATOR);
     /** {@code phase}: the number of the phase at the moment a formula speaks of, {@code phase >= 0}. */
-    public static final Function PHASE = Function.of("phase", List.of(), Sort.INT, Role.PARAMETER);
+    public static final Function PHASE = Function.PHASE;
 
     /** Names that fields and parameters of an algorithm do not get. */
     public static final Set<String> TAKEN = Set.of("n", "ho", "sho", "alive", "coord", "phase", "input", "self", "in");

@@ -13,9 +13,8 @@ import dev.earshot.verifier.logic.formula.Term;
 import dev.earshot.verifier.logic.formula.Terms;
 import dev.earshot.verifier.logic.formula.Var;
 import dev.earshot.verifier.logic.formula.walk.TermMemo;
-import dev.earshot.verifier.logic.transition.Tense;
-import dev.earshot.verifier.logic.transition.Vocabulary;
 import dev.earshot.verifier.prove.smt.numbers.LargeConstantSubstitutes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +35,12 @@ final class ForcedValues {
     /** A term with more values than this counts as having none. */
     private static final int MOST = 256;
 
+    private static final Set<Role> FIELDS = Set.of(Role.INITIAL, Role.STATE, Role.STATE_PRIMED);
+
     private final Map<Function, Set<Long>> forced = new HashMap<>();
+    /** Fields that are equal, as one that a round leaves as it is and its former value. */
+    private final List<Map.Entry<Function, Function>> copies = new ArrayList<>();
+
     private final TermMemo<Set<Long>> known = new TermMemo<>();
     private final int n;
     private final java.util.function.Function<Function, List<Long>> parameters;
@@ -46,6 +50,13 @@ final class ForcedValues {
         this.n = n;
         this.parameters = parameters;
         sequent.hypotheses().forEach(it -> collect(it.formula()));
+        for (boolean hasGrown = true; hasGrown; ) {
+            hasGrown = false;
+            for (Map.Entry<Function, Function> copy : copies) {
+                hasGrown |= forced.computeIfAbsent(copy.getKey(), any -> new HashSet<>())
+                        .addAll(of(copy.getValue()));
+            }
+        }
     }
 
     /** Empty if no hypothesis forces any. */
@@ -69,16 +80,14 @@ final class ForcedValues {
     /** An equation has no negative factors, so the field may be one of several summands. */
     private void solve(Term side, Term other) {
         for (Term summand : side instanceof Apply sum && sum.is(Operator.ADD) ? sum.arguments() : List.of(side)) {
-            if (summand instanceof Apply use && use.symbol() instanceof Function field) {
-                Set<Long> values = combined(values(other), values(Terms.sub(side, summand)), (a, b) -> a - b);
-                // other hypotheses may equate the field with what it was, or will be
-                List<Function> moments = switch (field.role()) {
-                    case STATE -> List.of(Tense.INITIAL.of(field), field, Tense.AFTER.of(field));
-                    case INITIAL, STATE_PRIMED -> List.of(field);
-                    default -> List.of();
-                };
-                moments.forEach(
-                        it -> forced.computeIfAbsent(it, any -> new HashSet<>()).addAll(values));
+            if (summand instanceof Apply use
+                    && use.symbol() instanceof Function field
+                    && FIELDS.contains(field.role())) {
+                forced.computeIfAbsent(field, any -> new HashSet<>())
+                        .addAll(combined(values(other), values(Terms.sub(side, summand)), (a, b) -> a - b));
+                if (summand.equals(side) && other instanceof Apply copy && copy.symbol() instanceof Function equal) {
+                    copies.add(Map.entry(field, equal));
+                }
             }
         }
     }
@@ -102,7 +111,7 @@ final class ForcedValues {
             return Set.of();
         }
         if (apply.symbol() instanceof Function function) {
-            return function.role() == Role.PARAMETER && !apply.is(Vocabulary.PHASE)
+            return function.role() == Role.PARAMETER && !apply.is(Function.PHASE)
                     ? Set.copyOf(parameters.apply(function))
                     : Set.of();
         }
