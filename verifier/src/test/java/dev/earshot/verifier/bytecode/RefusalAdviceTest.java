@@ -53,6 +53,7 @@ class RefusalAdviceTest {
                     Spec.Proof.class,
                     GoodPhases.class,
                     Sequence.class,
+                    Protocol.class,
                     Round.class,
                     Pid.class,
                     PidSet.class,

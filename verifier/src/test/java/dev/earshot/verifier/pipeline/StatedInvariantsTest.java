@@ -184,7 +184,7 @@ class StatedInvariantsTest {
 
         assertThat(steps)
                 .singleElement()
-                .satisfies(step -> assertThat(step.goal()).contains("\" at StatedInvariantsTest.java"));
+                .satisfies(step -> assertThat(step.goal()).contains("\" in round Copy (StatedInvariantsTest.java"));
     }
 
     @Test
