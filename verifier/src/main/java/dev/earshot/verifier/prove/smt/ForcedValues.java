@@ -101,7 +101,7 @@ final class ForcedValues {
         if (number instanceof Literal literal) {
             return isNear(literal.value()) ? Set.of(literal.value()) : Set.of();
         }
-        if (number == Terms.n()) {
+        if (number.equals(Terms.n())) {
             return Set.of((long) n);
         }
         if (number instanceof Var || (number instanceof Apply place && place.is(Function.POSITION))) {
